@@ -100,13 +100,14 @@ absl::StatusOr<bool> RecordReader::Next(ImportedRow& row) {
 absl::StatusOr<bool> RecordReader::Cut(RowInWork& row) {
   if (ended_) return false;
   row.place = rows_++;
+  row.emptied.clear();
   if (table_ == nullptr) {
     RETURN_IF_ERROR(ReadHeader(row));
     ended_ = !row.ok();
     if (ended_) return true;
     for (const ColumnCheck& check : checks_)
       checked_positions_.push_back(positions_.at(check.field().columns.front()));
-    if (!options_.is_checked) warnings_.emplace(mapping_, positions_);
+    if (!options_.is_checked) warnings_.emplace(mapping_, table_->header().fields, positions_);
     BeginConversion();
   }
   ASSIGN_OR_RETURN(const bool more, table_->Next(row.cells));
@@ -136,10 +137,16 @@ void RecordReader::Convert(RowInWork& row) const {
   row.status.reset();
   row.refusals.clear();
   row.warnings.clear();
-  row.damage.clear();
   row.has_only_status = mapping_.only_statuses;
   row.is_short = row.is_only_repeated = false;
-  ReadRow(row);
+  if (row.emptied.empty()) {
+    ReadRow(row.cells, row);
+  } else {
+    RowInWork copy;  // It wipes its cells.
+    copy.cells = row.cells;
+    for (const size_t position : row.emptied) copy.cells.fields[position].clear();
+    ReadRow(copy.cells, row);
+  }
   NoticeSum(row);
 }
 
@@ -225,7 +232,7 @@ absl::Status RecordReader::FollowDateOrder() {
   return absl::OkStatus();
 }
 
-std::vector<Refusal> RecordReader::Doubts() const {
+std::vector<Refusal> RecordReader::MisreadColumns() const {
   std::vector<Refusal> doubts;
   for (const ColumnCheck& check : checks_) {
     if (const auto doubt = check.doubt())
@@ -273,8 +280,7 @@ void RecordReader::ReadStatus(RowInWork& row) const {
   }
 }
 
-void RecordReader::ReadRow(RowInWork& row) const {
-  const TableRow& cells = row.cells;
+void RecordReader::ReadRow(const TableRow& cells, RowInWork& row) const {
   row.line = cells.line;
   if (cells.problem) {
     const identity::RejectCode problem = *cells.problem;
@@ -296,28 +302,13 @@ void RecordReader::ReadRow(RowInWork& row) const {
   row.refusals_of_cells_ = row.refusals.size();
   RefuseFutureDates(mapping_, options_.today, record, row);
   warnings_->OfRow(cells, row.warnings);
-  NoteDamage(row);
+  NameDoubtedSlots(mapping_, row.warnings);
   TakeFingerprints(record, row);
   TakePersonalNumbers(record, row);
   for (Refusal& refusal : row.refusals) refusal.line = row.line;
   for (Refusal& warning : row.warnings) warning.line = row.line;
   if (!row.ok())
     row.incomplete = std::make_shared<identity::Record>(*std::exchange(row.record, std::nullopt));
-}
-
-void RecordReader::NoteDamage(RowInWork& row) const {
-  for (const Refusal& warning : row.warnings) {
-    if (std::ranges::count(kWarningsOfDamage, warning.reason) == 0) continue;
-    const auto is_its_column = [&](const std::string& column) {
-      return warning.reason == identity::RejectCode::kCutLine
-                 ? positions_.at(column) + 1 == table_->header().fields.size()
-                 : column == warning.column;
-    };
-    for (const FieldMapping& field : mapping_.fields) {
-      if (field.ReportedColumn() == warning.column || std::ranges::any_of(field.columns, is_its_column))
-        row.damage.emplace_back(field.slot->number, warning.reason);
-    }
-  }
 }
 
 std::optional<RowStatus> RecordReader::StatusIn(const std::vector<std::string>& cells) const {
@@ -467,10 +458,13 @@ absl::Status RecordReader::FindSharedNumbers(RowInWork& row) {
     ASSIGN_OR_RETURN(const uint64_t first, keys_.Insert(number.alone, row.line));
     ASSIGN_OR_RETURN(const uint64_t first_of_person,
                      number.with_names ? keys_.Insert(*number.with_names, row.line) : row.line);
-    if (first != first_of_person)
+    // A person who is registered twice has the warning `same_person`, and no doubt about the number.
+    const Refusal twice{row.line, "", identity::RejectCode::kSamePerson, first};
+    if (first != first_of_person && std::ranges::count(row.warnings, twice) == 0)
       row.warnings.push_back(
           {row.line, number.field->ReportedColumn(), identity::RejectCode::kSharedNumber, first});
   }
+  NameDoubtedSlots(mapping_, row.warnings);
   return absl::OkStatus();
 }
 

@@ -44,8 +44,6 @@ struct ImportedRow {
   bool is_short = false;         // It has only a status, and lacks values that a record needs (short_row.h).
   // A list of statuses may repeat a number. Such a row has the refusal `duplicate_key`, but is good.
   bool is_only_repeated = false;
-  // By slot, these are the warnings that an export or a spreadsheet has spoilt a value.
-  std::vector<std::pair<uint8_t, identity::RejectCode>> damage{};
 
   bool ok() const { return refusals.size() == (is_only_repeated ? 1 : 0); }
   // Returns the record's number as the register writes it.
@@ -63,6 +61,7 @@ struct RowInWork : ImportedRow {
 
   uint64_t place = 0;  // counts the rows from 0
   TableRow cells;
+  std::vector<size_t> emptied;  // RecordReader::Convert reads the cells at these positions as empty.
 
  private:
   friend class RecordReader;
@@ -118,7 +117,7 @@ class RecordReader {
   void Expect(const RowInWork& row) const;
   // After the last row: columns that are evidently written in another way than the mapping says. If there is one, the rows
   // that seemed good must not be published either.
-  std::vector<Refusal> Doubts() const;
+  std::vector<Refusal> MisreadColumns() const;
   // After the last row: what only the whole table shows (table_warnings.h).
   absl::StatusOr<std::vector<Refusal>> Warnings();
   // After the first call of Next().
@@ -138,8 +137,7 @@ class RecordReader {
   void FindColumns(ImportedRow& row);
   absl::Status FollowDateOrder();
   void BeginConversion();
-  void ReadRow(RowInWork& row) const;
-  void NoteDamage(RowInWork& row) const;
+  void ReadRow(const TableRow& cells, RowInWork& row) const;
   std::optional<RowStatus> StatusIn(const std::vector<std::string>& cells) const;
   std::optional<RowStatus> StatusInAnyCell(const std::vector<std::string>& cells) const;
   std::vector<ImportedRow> ReadShifted(const RowInWork& row) const;

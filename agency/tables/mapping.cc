@@ -405,6 +405,37 @@ absl::Status ReadStatuses(const TomlTable& file, Mapping& mapping) {
   return absl::OkStatus();
 }
 
+absl::StatusOr<DoubtAnswer> ReadDoubtAnswer(const TomlTable& table, const std::string& key,
+                                            identity::RejectCode reason) {
+  ASSIGN_OR_RETURN(const std::string name, table.String(key));
+  const std::optional<DoubtAnswer> answer = DoubtAnswerNamed(name);
+  if (!answer) return table.Error(key, fmt::format("must be one of {}", fmt::join(kDoubtAnswerNames, ", ")));
+  if (answer == DoubtAnswer::kNone && !RuleOfDoubt(reason).may_be_none)
+    return table.Error(key, "cannot be none, because this doubt is not about a cell that may be empty");
+  if (answer == DoubtAnswer::kReal && RuleOfDoubt(reason).needs_person)
+    return table.Error(key,
+                       "cannot be real for all future rows. Publish the table, and answer its question in "
+                       "`symbolon records cases`");
+  return *answer;
+}
+
+absl::Status ReadDoubts(const TomlTable& file, Mapping& mapping) {
+  if (!file.Has("doubts")) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const TomlTable doubts, file.Table("doubts"));
+  for (const std::string& name : doubts.Keys()) {
+    const std::optional<identity::RejectCode> reason = identity::ReasonNamed(name);
+    if (!reason || !IsDoubt(*reason)) return doubts.Error(name, "is not the name of a doubt");
+    const absl::StatusOr<TomlTable> columns = doubts.Table(name);
+    for (const std::string& key : columns.ok() ? columns->Keys() : std::vector{name}) {
+      StatedAnswer& stated = mapping.doubt_answers.emplace_back(*reason);
+      ASSIGN_OR_RETURN(stated.answer, ReadDoubtAnswer(columns.ok() ? *columns : doubts, key, *reason));
+      if (!columns.ok()) continue;
+      ASSIGN_OR_RETURN(stated.column, Comparable(*columns, key, key));
+    }
+  }
+  return absl::OkStatus();
+}
+
 absl::Status ReadKnownColumns(const TomlTable& file, Mapping& mapping) {
   mapping.lists_columns = file.Has("columns");
   if (!mapping.lists_columns) return absl::OkStatus();
@@ -534,7 +565,7 @@ absl::StatusOr<Mapping> ParseMapping(const std::string& toml, const std::string&
   ASSIGN_OR_RETURN(const TomlTable file, TomlTable::Parse(toml, file_name));
   RETURN_IF_ERROR(file.OnlyThese({"version", "record_type", "record_version", "keep_years", "ef_sod", "sheet",
                                   "csv", "placeholders", "fields", "status", "columns", "source",
-                                  "only_statuses", "change_limit", "former_source"}));
+                                  "only_statuses", "change_limit", "former_source", "doubts"}));
   Mapping mapping;
   ASSIGN_OR_RETURN(const int64_t version, file.Integer("version", 1, kMappingVersion));
   RETURN_IF_ERROR(ReadType(file, mapping));
@@ -554,6 +585,7 @@ absl::StatusOr<Mapping> ParseMapping(const std::string& toml, const std::string&
   if (mapping.only_statuses && mapping.statuses.empty())
     return file.Error("only_statuses", "needs a column of statuses under [status]");
   RETURN_IF_ERROR(ReadKnownColumns(file, mapping));
+  RETURN_IF_ERROR(ReadDoubts(file, mapping));
   ConvertVersion(version, mapping);
   FindGuessedDate(toml, mapping);
   mapping.open_lines = LinesWith(toml, kRequiredQuestion);

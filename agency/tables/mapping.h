@@ -13,6 +13,7 @@
 #include "identity/canonical/date.h"
 #include "identity/canonical/value.h"
 #include "identity/catalogue/catalogue.h"
+#include "tables/doubts.h"
 #include "tables/table/table.h"
 #include "tables/text/stay_length.h"
 
@@ -85,10 +86,10 @@ struct FieldMapping {
   std::string lang;               // ISO 639-1; empty if not declared
 
   std::optional<EstimateColumn> drop_below_year_if;
-  std::optional<bool> remove_titles;  // Without this setting, a title in a name gets a warning.
+  std::optional<bool> remove_titles;  // Without this setting, a title in a name is a doubt.
   bool remove_dit = false;       // Removing titles also cuts a name such as "Valdrin dit Lacombe" at "dit".
   std::optional<TimeUnit> unit;  // What the numbers of a visa's stay count; the default is days.
-  // Whether a name with a sign that no name has is refused, or only gets a warning. Without it, a person is asked.
+  // Whether a name with a sign that no name has is refused, or published. Without it, such a name is a doubt.
   std::optional<bool> refuse_signs;
   // A proposal chose this date of registration, and its comment is still there.
   bool is_guessed_by_cells = false;
@@ -126,8 +127,9 @@ struct Mapping {
   bool lists_columns = false;      // no mapping of a release before 0.4.0 does
   std::string
       source{};  // It names the register or list that its tables come from, perhaps by NameOfUnnamedSource.
-  bool only_statuses = false;                 // its tables change no value, and publish no valid record
-  std::optional<uint64_t> change_limit{};     // It replaces the default limit of a run.
+  bool only_statuses = false;              // its tables change no value, and publish no valid record
+  std::optional<uint64_t> change_limit{};  // It replaces the default limit of a run.
+  std::vector<StatedAnswer> doubt_answers{};
   std::vector<std::string> former_sources{};  // These unnamed sources get the name in `source`.
 
   KnownColumn Known(const std::string& column) const;

@@ -9,6 +9,7 @@
 #include "identity/travel_documents.h"
 #include "tables/mapping.h"
 #include "tables/passport_doubts.h"
+#include "tables/value_doubts.h"
 #include "tables/zone_check.h"
 
 namespace symbolon::office {
@@ -74,8 +75,9 @@ std::vector<identity::Finding> Implausibilities(const identity::Record& record) 
   return found;
 }
 
-std::vector<identity::Finding> DoubtsAbout(const identity::Record& record) {
-  std::vector<identity::Finding> doubts = Implausibilities(record);
+static std::vector<identity::Finding> DoubtsAbout(const identity::Record& record, ByteView number) {
+  std::vector<identity::Finding> doubts = DoubtsOfValues(record, number);
+  for (const identity::Finding& odd : Implausibilities(record)) doubts.push_back(odd);
   for (const identity::Finding& warning : identity::Validate(record).warnings) doubts.push_back(warning);
   for (const identity::Slot* slot : CompareWithZone(record).doubtful)
     doubts.push_back({slot, identity::RejectCode::kNameNotInMrz});
@@ -84,6 +86,18 @@ std::vector<identity::Finding> DoubtsAbout(const identity::Record& record) {
     doubts.push_back(
         {identity::FindSlot(*record.type, "expiry_date"), identity::RejectCode::kMrzContradicts});
   return doubts;
+}
+
+std::vector<identity::Finding> WarningsOfCorrection(const identity::Record& before,
+                                                    const identity::Record& after, ByteView number) {
+  const std::vector<identity::Finding> published = DoubtsAbout(before, number);
+  std::vector<identity::Finding> warnings = DoubtsAbout(after, number);
+  std::erase_if(warnings, [&](const identity::Finding& now) {
+    return before.values[now.slot->number] == after.values[now.slot->number] &&
+           std::ranges::any_of(
+               published, [&](const auto& old) { return old.slot == now.slot && old.reason == now.reason; });
+  });
+  return warnings;
 }
 
 bool BarsNewVersion(identity::RejectCode warning) {

@@ -20,20 +20,15 @@ std::vector<const identity::Slot*> FutureDates(const identity::Record& record, c
 // BarsNewVersion is true for it.
 std::vector<identity::Finding> Implausibilities(const identity::Record& record);
 
-// Returns the Implausibilities, the warnings of identity::Validate, names that are not in the machine-readable
-// zone, and the values of a visa that may not match its passport.
-std::vector<identity::Finding> DoubtsAbout(const identity::Record& record);
+// Returns the warnings that a change of `before` to `after` introduces: the DoubtsOfValues, the Implausibilities, those of
+// identity::Validate, names that are not in the machine-readable zone, and values of a visa that may not match its passport.
+// `number` is the new version's number as its register writes it.
+std::vector<identity::Finding> WarningsOfCorrection(const identity::Record& before,
+                                                    const identity::Record& after, ByteView number);
 
 // Whether this warning prevents publishing a new version of a record. A version that is already published is not
 // affected, so that its table can still be imported.
 bool BarsNewVersion(identity::RejectCode warning);
-
-// These warnings say that an export or a spreadsheet has spoilt a value. Such a value replaces no other.
-inline constexpr std::array kWarningsOfDamage = {
-    identity::RejectCode::kDamagedLetters, identity::RejectCode::kLegacyFont,
-    identity::RejectCode::kCutLine,        identity::RejectCode::kYearAsDay,
-    identity::RejectCode::kStandInDate,    identity::RejectCode::kStandInName,
-    identity::RejectCode::kLooksLikeNone,  identity::RejectCode::kDittoMark};
 
 // Returns the reasons, if any, not to publish a record that has passed identity::Validate.
 std::vector<identity::Finding> FaultsOfNewVersion(const identity::Record& record, uint64_t now_ms);

@@ -26,6 +26,7 @@
 #include "tables/text/time_of_day.h"
 #include "tables/text/vocabulary.h"
 #include "tables/text/written_date.h"
+#include "tables/value_doubts.h"
 #include "tables/zone_check.h"
 
 namespace symbolon::office {
@@ -75,9 +76,6 @@ bool MayBeYearAsDay(ByteView date, ByteView raw) {
 RowMapper::RowMapper(const Mapping& mapping, const std::unordered_map<std::string, size_t>& header,
                      int current_year, ChipReader read_chip)
     : mapping_(mapping), header_(header), current_year_(current_year), read_chip_(std::move(read_chip)) {
-  for (const Words& row : CellWords()) {
-    if (row.meaning == "none") like_none_.insert(row.words.begin(), row.words.end());
-  }
   for (const std::string& text : mapping.placeholders) like_none_.insert(absl::AsciiStrToUpper(text));
   for (const FieldMapping& field : mapping.fields) {
     if (IsCountedStay(field) && !field.unit)
@@ -194,14 +192,19 @@ class RowMapper::Row {
     if (std::ranges::find(warnings_, warning) == warnings_.end()) warnings_.push_back(std::move(warning));
   }
 
-  // An export may divide "Père inconnu" like a name. The word for "unknown" is then a placeholder, and the other one stays.
+  // An export may divide "Père inconnu" like a name. The word for "unknown" is then a placeholder or a doubt, and the other one stays.
   void CheckDividedRemark(const NameSlots& person) {
+    const auto may_be_none = [&](const identity::Slot* slot) {
+      return ValueOf(*slot).empty() || std::ranges::any_of(warnings_, [&](const Refusal& one) {
+               return one.reason == identity::RejectCode::kLooksLikeNone && one.column == Reported(*slot);
+             });
+    };
     if (person.family == nullptr || person.given == nullptr ||
-        ValueOf(*person.family).empty() == ValueOf(*person.given).empty())
+        may_be_none(person.family) == may_be_none(person.given))
       return;
     const FieldMapping* kept = mapper_.mapping_.Find(*person.family);
     const FieldMapping* emptied = mapper_.mapping_.Find(*person.given);
-    if (ValueOf(*person.family).empty()) std::swap(kept, emptied);
+    if (may_be_none(person.family)) std::swap(kept, emptied);
     if (kept == nullptr || emptied == nullptr || kept->columns.size() != 1 || emptied->columns.size() != 1)
       return;
     const identity::Canonical<Bytes> rest = identity::CanonicalText(Cell(emptied->columns.front()));
@@ -340,30 +343,27 @@ class RowMapper::Row {
   void WarnOfText(const FieldMapping& field, const std::string& column, const Bytes& text) {
     const identity::ValueType type = field.slot->type;
     if (type == identity::ValueType::kNumber) {
-      const bool is_key = field.slot->number == record_.type->key_slot;
-      if (IsProgramsNone(text) || (!is_key && IsStandInNumber(text)))
-        Warn(column, identity::RejectCode::kLooksLikeNone);
-      // A number may mix scripts. Misread letters are those of Latin-1.
-      if (text.find_first_of("\xC2\xC3") != Bytes::npos && HasDamagedLetters(text))
-        Warn(column, identity::RejectCode::kDamagedLetters);
+      if (const auto doubt = DoubtOfNumber(text, field.slot->number == record_.type->key_slot))
+        Warn(column, *doubt);
     }
     if (type == identity::ValueType::kSex && text == "0") Warn(column, identity::RejectCode::kZeroForSex);
     if (type == identity::ValueType::kPastCountry || type == identity::ValueType::kCountry) {
-      if (text == "NA") Warn(column, identity::RejectCode::kLooksLikeNone);  // it would be Namibia
+      if (text == "NA") Warn(column, identity::RejectCode::kCountryOrNone);
     }
     if (type != identity::ValueType::kName && type != identity::ValueType::kLatinName &&
         type != identity::ValueType::kText)
       return;
     const bool is_name = HoldsName(*field.slot);
-    if (is_name && !field.remove_titles.has_value() &&
-        identity::WithoutTitles(text, /*keeps_dit=*/true) != text)
+    std::optional<identity::RejectCode> doubt = DoubtOfWords(text, is_name);
+    if (!mapper_.like_none_.empty() && doubt != identity::RejectCode::kDamagedLetters &&
+        mapper_.like_none_.contains(absl::AsciiStrToUpper(text)))
+      doubt = identity::RejectCode::kLooksLikeNone;
+    if (doubt) {
+      Warn(column, *doubt);
+    } else if (is_name && !field.remove_titles.has_value() &&
+               identity::WithoutTitles(text, /*keeps_dit=*/true) != text) {
       Warn(column, identity::RejectCode::kTitleInName);
-    if (HasDamagedLetters(text)) {
-      Warn(column, identity::RejectCode::kDamagedLetters);
-    } else if (IsProgramsNone(text) || mapper_.like_none_.contains(absl::AsciiStrToUpper(text)) ||
-               (is_name && SaysUnknownRelative(text))) {
-      Warn(column, identity::RejectCode::kLooksLikeNone);
-    } else if (is_name && HasSignOfNoName(text)) {
+    } else if (is_name && !field.refuse_signs.has_value() && HasSignOfNoName(text)) {
       Warn(column, identity::RejectCode::kSignInName);
     }
   }
@@ -602,7 +602,10 @@ class RowMapper::Row {
 Bytes RowMapper::Map(const std::vector<std::string>& cells, identity::Record& record, Bytes& key,
                      std::vector<Refusal>& refusals, std::vector<Refusal>& warnings,
                      std::span<const CellKind> kinds, RowReading* reading) const {
-  return Row(*this, cells, kinds, record, key, refusals, warnings).Map(/*is_checked=*/false, reading);
+  Bytes written =
+      Row(*this, cells, kinds, record, key, refusals, warnings).Map(/*is_checked=*/false, reading);
+  NameDoubtedSlots(mapping_, warnings);
+  return written;
 }
 
 Bytes RowMapper::MapChecked(const std::vector<std::string>& cells, identity::Record& record, Bytes& key,

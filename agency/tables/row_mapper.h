@@ -3,6 +3,7 @@
 
 #include <absl/container/flat_hash_set.h>
 
+#include <bitset>
 #include <functional>
 #include <span>
 #include <string>
@@ -26,11 +27,19 @@ struct Refusal {
   std::string column;
   identity::RejectCode reason = identity::RejectCode::kBadEncoding;
   uint64_t earlier_line = 0;  // of kDuplicateKey, kSamePerson and the like: the row that has the same
+  std::bitset<identity::kSlotCount>
+      slots{};  // A doubt concerns these attributes, or the whole row if there are none.
 
   // The name for reports.
   std::string_view reason_code() const { return identity::ReasonName(reason); }
   bool operator==(const Refusal&) const = default;
 };
+
+// Sets Refusal::slots of each doubt about a column, unless they are set.
+void NameDoubtedSlots(const Mapping& mapping, std::span<Refusal> warnings);
+
+// Tells whether the warning is a doubt about a value that `row` would newly attest. `published` is its record, or null.
+bool DoubtsNewValue(const Refusal& warning, const identity::Record& row, const identity::Record* published);
 
 // Sets the slots that come from the security object of a chip (the bytes of EF.SOD), or says why not. The MRZ is there.
 using ChipReader =
@@ -65,7 +74,7 @@ class RowMapper {
   const std::unordered_map<std::string, size_t>& header_;
   int current_year_;
   ChipReader read_chip_;
-  absl::flat_hash_set<std::string> like_none_;  // the placeholders, and words for "unknown", in upper case
+  absl::flat_hash_set<std::string> like_none_;  // the placeholders in upper case
   bool stay_may_have_other_unit_ = false;       // The heading names a unit, but the mapping does not.
 };
 

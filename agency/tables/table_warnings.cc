@@ -33,15 +33,34 @@ bool IsKnownCellWord(std::string_view text) {
                              [&](const Words& row) { return std::ranges::count(row.words, folded) > 0; });
 }
 
-// "Joy (cancelled)", "17/24 VOID", or letters with a stroke.
-bool IsMarked(const std::string& cell, bool is_number) {
-  if (cell.contains("\u0336")) return true;
-  const size_t start = cell.find_last_of(is_number ? "([ " : "([");
-  return start != std::string::npos && !absl::ascii_isdigit(cell.back()) &&
-         SaysCell(cell.substr(start + 1), "is_revoked");
+// Returns a prefix such as "father_", or nothing for another heading. OpenCRVS keeps a parent's details after this box is ticked.
+std::string WhoseDetailsAreWithdrawn(const std::string& heading) {
+  const std::string folded = Folded(heading);
+  for (const char* const phrase :
+       {"DETAILS NOT AVAILABLE", "DETAILS UNAVAILABLE", "DETAILS UNKNOWN", "INFORMATIONS NON DISPONIBLES",
+        "DATOS NO DISPONIBLES", "DADOS NAO DISPONIVEIS"}) {
+    if (const std::optional<std::string> name = WithPhraseReplaced(folded, phrase, "NAME"))
+      return MeaningOf(*name).whose;
+  }
+  return "";
 }
 
 }  // namespace
+
+bool IsMarkedCell(const std::string& cell, bool is_number) {
+  if (cell.contains("\u0336")) return true;
+  for (const char* const word : {" VOID", " CANCELLED", " DUPLICATE", " DELETED"}) {
+    if (cell.ends_with(word)) return true;
+  }
+  const size_t start = cell.find_last_of(is_number ? "([ " : "([");
+  if (start == std::string::npos || absl::ascii_isdigit(cell.back())) return false;
+  // These stems cover the forms of a word, also in languages that the vocabulary lacks.
+  const std::string mark = Folded(cell.substr(start + 1));
+  return SaysCell(mark, "is_revoked") ||
+         std::ranges::any_of(std::array{"anulow", "anulad", "anulat", "annul", "cancel", "duplica", "storni",
+                                        "unieważ", "аннул", "анульов", "отмен"},
+                             [&](const char* stem) { return mark.starts_with(Folded(stem)); });
+}
 
 bool HasLostDigits(ByteView number, ByteView rounded) {
   // The 15th digit may be rounded up.
@@ -84,7 +103,8 @@ bool IsDittoMark(std::string_view text, bool among_names) {
          !IsKnownCellWord(text);
 }
 
-TableWarnings::TableWarnings(const Mapping& mapping, const std::unordered_map<std::string, size_t>& positions)
+TableWarnings::TableWarnings(const Mapping& mapping, const std::vector<std::string>& header,
+                             const std::unordered_map<std::string, size_t>& positions)
     : names_sheet_(!mapping.table.sheet.empty()), key_(&mapping.type->slots[mapping.type->key_slot]) {
   for (const FieldMapping& field : mapping.fields) {
     const identity::Slot* const slot = field.slot;
@@ -99,10 +119,27 @@ TableWarnings::TableWarnings(const Mapping& mapping, const std::unordered_map<st
                           is_alone && is_name && !mapping.only_statuses,
                           HoldsDate(*slot) && !field.utc_offset});
   }
+  for (size_t position = 0; position < header.size(); ++position) {
+    if (std::string whose = WhoseDetailsAreWithdrawn(header[position]); !whose.empty())
+      withdrawals_.push_back({header[position], position, std::move(whose)});
+  }
+}
+
+void TableWarnings::AddWithdrawn(const TableRow& row, std::vector<Refusal>& warnings) const {
+  for (const Withdrawal& withdrawal : withdrawals_) {
+    if (withdrawal.position >= row.fields.size() || !IsYes(row.fields[withdrawal.position])) continue;
+    Refusal warning{0, withdrawal.name, RejectCode::kDetailsWithdrawn};
+    for (const Column& column : columns_) {
+      if (column.slot->name.starts_with(withdrawal.whose) && !IsNone(row.fields[column.position]))
+        warning.slots.set(column.slot->number);
+    }
+    if (warning.slots.any()) warnings.push_back(std::move(warning));
+  }
 }
 
 void TableWarnings::OfRow(const TableRow& row, std::vector<Refusal>& warnings) const {
   if (row.doubt) warnings.push_back({0, "", *row.doubt});
+  AddWithdrawn(row, warnings);
   const auto has_words = [](const Column& column) {
     return column.slot->type == ValueType::kName || column.slot->type == ValueType::kLatinName ||
            column.slot->type == ValueType::kText;
@@ -111,9 +148,16 @@ void TableWarnings::OfRow(const TableRow& row, std::vector<Refusal>& warnings) c
     return has_words(column) && absl::ascii_isupper(row.fields[column.position][0]);
   });
   for (const Column& column : columns_) {
-    if ((column.slot == key_ || column.slot->type == ValueType::kName) &&
-        IsMarked(row.fields[column.position], column.slot == key_))
+    const bool is_name = column.slot->type == ValueType::kName || column.slot->type == ValueType::kLatinName;
+    if ((column.slot == key_ || is_name) && IsMarkedCell(row.fields[column.position], column.slot == key_)) {
+      // The mark is no title or sign, so it costs one question.
+      std::erase_if(warnings, [&](const Refusal& one) {
+        return one.column == column.name &&
+               (one.reason == RejectCode::kTitleInName || one.reason == RejectCode::kSignInName ||
+                one.reason == RejectCode::kMarkedRow);
+      });
       warnings.push_back({0, column.name, RejectCode::kMarkedRow});
+    }
     if (has_words(column) && std::ranges::count(row.in_legacy_font, column.position) > 0)
       warnings.push_back({0, column.name, RejectCode::kLegacyFont});
     if (row.line == first_line_ ||
@@ -152,6 +196,10 @@ void TableWarnings::AddMerged(const Table& table, std::vector<Refusal>& warnings
     for (uint64_t line = range.first_line + 1; line <= range.last_line && warnings.size() < kMostMergedRows;
          ++line)
       warnings.push_back({line, column->name, RejectCode::kMergedCells, range.first_line});
+    // The header's line stands for all rows.
+    if (warnings.size() < kMostMergedRows) continue;
+    warnings = {{table.header().line, column->name, RejectCode::kMergedCells}};
+    return;
   }
 }
 

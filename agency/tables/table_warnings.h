@@ -1,6 +1,6 @@
 #pragma once
 // Produces import warnings about things other than the mapped values, such as highlighted rows and merged cells, and
-// about patterns across rows. Rows with such a warning are still published unchanged.
+// about patterns across rows.
 
 #include <string>
 #include <unordered_map>
@@ -16,10 +16,14 @@ namespace symbolon::office {
 // the row are capitalised; a short, unknown lower-case word then counts too.
 bool IsDittoMark(std::string_view text, bool among_names);
 
+// Tells whether a name or a number calls its entry cancelled, as "Joy (cancelled)", "17/24 VOID" and letters with a stroke do.
+bool IsMarkedCell(const std::string& cell, bool is_number);
+
 class TableWarnings {
  public:
   // `positions` must give the index of every column that the mapping reads.
-  TableWarnings(const Mapping& mapping, const std::unordered_map<std::string, size_t>& positions);
+  TableWarnings(const Mapping& mapping, const std::vector<std::string>& header,
+                const std::unordered_map<std::string, size_t>& positions);
 
   // Appends the warnings about one row, without line numbers. The type Refusal serves for warnings as well as for
   // rejected rows. Thread-safe.
@@ -27,7 +31,7 @@ class TableWarnings {
 
   // Call it for each row without a problem, in order.
   void Count(const TableRow& row);
-  // Returns the warnings about the whole table. Call it after the last row.
+  // Returns the warnings about the whole table. Call it after the last row. One with the header's line concerns all rows.
   std::vector<Refusal> OfTable(const Table& table, const std::vector<ColumnGroup>& groups) const;
 
  private:
@@ -44,9 +48,18 @@ class TableWarnings {
     // `long_numbers` counts the numbers of more than 15 digits, and `rounded` how many of them look rounded.
     uint64_t long_numbers = 0, rounded = 0;
   };
+  // A column such as "father.detailsNotAvailable", which the mapping need not read.
+  struct Withdrawal {
+    std::string name;
+    size_t position = 0;
+    std::string whose;
+  };
+
+  void AddWithdrawn(const TableRow& row, std::vector<Refusal>& warnings) const;
   void AddMerged(const Table& table, std::vector<Refusal>& warnings) const;
 
   std::vector<Column> columns_;
+  std::vector<Withdrawal> withdrawals_;
   bool names_sheet_;                  // whether the mapping selects a sheet
   const identity::Slot* key_;         // the attribute that holds the register number
   std::vector<std::string> lacking_;  // the family-name attributes that have no column

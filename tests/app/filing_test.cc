@@ -41,6 +41,7 @@ class Filing : public SmallOffice {
     how.mapping = vault_->Write("births.toml", R"(version = 1
         record_type = "birth"
         keep_years = 100
+        columns = { Number = ["*"], Serial = ["*"], Year = ["*"] }
         [fields]
         registration_date = { column = "Day" }
         birth_date = { column = "Born" }

@@ -56,7 +56,7 @@ TEST_F(NightlyRows, AProposalThatLosesAColumnRemovesNoValues) {
   EXPECT_EQ(Do(PublishTable{Proposed(full, {"father_family_name="})}).unchanged, 1U);
 }
 
-TEST_F(NightlyRows, AnExportThatHasLostAParentsNamesIsReported) {
+TEST_F(NightlyRows, AnExportThatHasLostAParentsNamesWaits) {
   UseNewVault();
   std::vector<Paper> rows = {Paper().With({{"father_family_name", "Tendai"}}),
                              Paper().With({{"father_family_name", "Farai"}})};
@@ -64,8 +64,8 @@ TEST_F(NightlyRows, AnExportThatHasLostAParentsNamesIsReported) {
   const auto columns_in_doubt = [&] {
     std::string columns;
     const CheckTable::Reply checked = Do(CheckTable{Rows(rows)});
-    for (const office::ReasonSum& sum : checked.warnings)
-      columns += sum.reason == "empty_column" ? sum.column : "";
+    for (const office::DoubtQuestion& doubt : checked.doubts)
+      columns += doubt.reason == "empty_column" ? doubt.column : "";
     return columns;
   };
   rows[0].values["father_family_name"] = "";
@@ -174,21 +174,6 @@ TEST_F(NightlyRows, AnEmptyCellOpensOneCaseForARecordFromBeforeTheListings) {
   Night(Add(Paper().With({{"father_family_name", "Later"}})).With({{"father_family_name", ""}}));
   EXPECT_EQ(Value(birth_, "father_family_name"), "Tendai");
   EXPECT_TRUE(HasNoCase());
-}
-
-TEST_F(NightlyRows, AValueThatLooksDamagedIsACase) {
-  for (const std::string answer : {"take-row", "keep-record", ""}) {
-    const Paper sound = Paper().With({{"father_family_name", "Tendai"}, {"birth_place", "Nan"}}),
-                doubtful = sound.With({{"father_family_name", "Unknown"}, {"birth_place", "Tak"}});
-    Night(sound);
-    for (int night = 0; night < 2; ++night) EXPECT_EQ(ReasonsOf(Night(doubtful).sums), "looks_like_none");
-    const uint64_t id = OnlyCase("doubtful_value").id;
-    if (!answer.empty()) Do(DecideCase{id, answer});
-    EXPECT_TRUE(Night(answer.empty() ? sound : doubtful).ok) << answer;
-    EXPECT_EQ(Value(sound, "father_family_name"), answer == "take-row" ? "Unknown" : "Tendai");
-    EXPECT_EQ(Value(sound, "birth_place"), answer.empty() ? "Nan" : "Tak");
-    EXPECT_TRUE(HasNoCase());
-  }
 }
 
 TEST_F(NightlyRows, ARefusalWithoutAGroundInheritsFraudFromItsCase) {

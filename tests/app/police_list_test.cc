@@ -84,7 +84,7 @@ TEST_F(PoliceLists, AnUnknownNumberOpensOneCaseAndIsSuspendedOnceItIsPublished) 
     EXPECT_EQ(Complaints(PoliceList({report_, report_}, "sr")), "unknown_number case:unknown_number");
   const ShownCase one = OnlyCase("unknown_number");
   EXPECT_EQ(one.row->number, passport_.number());
-  EXPECT_THAT(Complaint(DecideCase{one.id, "accept"}), HasSubstr("too short"));
+  EXPECT_THAT(Complaint(DecideCase{one.id, "accept"}), HasSubstr("cannot be published"));
   Do(DecideCase{one.id, "acknowledge"});
   EXPECT_EQ(Complaints(PoliceList({report_}, "r")), "");
   EXPECT_EQ(Statuses(Papers{passport_}), "-");
@@ -198,7 +198,8 @@ TEST_F(PoliceLists, ABadRowSaysThatItsStatusWasNotAppliedOnlyIfThatIsSo) {
 TEST_F(PoliceLists, AnUnreadColumnThatSpeaksOfAStatusStillRaisesItsQuestion) {
   for (const auto& [heading, text] :
        {std::pair("Remarks", "cancelled by the court"), {"Deleted by", "jkamau"}})
-    EXPECT_EQ(Complaints(Job("Register", {holder_.With({{heading, text}})})), "status_not_read");
+    EXPECT_EQ(Complaints(Job("Register", {holder_.With({{heading, text}})})),
+              "status_unanswered status_not_read");
   EXPECT_EQ(Complaints(Job("Register", {holder_.With({{"Last edited by", "jkamau"}})})), "");
 }
 

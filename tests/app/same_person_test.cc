@@ -29,7 +29,7 @@ class SamePerson : public SmallOffice {
   static Papers AfterStrangers(const Papers& rows) {
     Papers all;
     for (int year = 1900; year <= 2000; ++year) {
-      const Paper stranger = Born("Stranger, Any", fmt::format("{}-01-01", year));
+      const Paper stranger = Born("Stranger, Any", fmt::format("{}-02-14", year));
       all.push_back(rows[0].type == "birth" ? stranger : stranger.Card());
     }
     all.insert(all.end(), rows.begin(), rows.end());

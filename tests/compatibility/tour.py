@@ -84,6 +84,15 @@ class Tour(Workplace):
         assert result.code == 0, f'symbolon {line}: exit {result.code}\n{result.out}\n{result.err}'
         return result.json
 
+    def publish_as_it_stands(self, line, options, name):
+        """Publishes a table, and calls its doubtful values real. `options` name its vault."""
+        if self.run(shlex.split(f'{line} --check')).json.get('doubts'):
+            self.case('doubts', line)
+            for case in self.must(f'records cases {options}', 'doubts')['cases']:
+                if case['reason'] == 'doubt':
+                    self.must(f'records decide {case["id"]} real {options}', 'doubts')
+        return self.must(line, name)
+
     def paper(self, record, name, registrar):
         """A holder's credential file, and a presentation made of it."""
         self.must(f'records export {record} --out {name}.credential {registrar}')

@@ -91,7 +91,7 @@ def write_files():
 def sources(t, office):
     """Leaves three records with two causes each, a table's cause with a ground, and one that another source has not lifted."""
     for table in ('register-first', *(f'{source}-suspends' for source in SOURCES), 'counter-joins'):
-        t.must(f'{publish(table)} {office.options}', 'sources')
+        t.publish_as_it_stands(f'{publish(table)} {office.options}', office.options, 'sources')
     t.accepted('mapping', 'cases/police.toml')
     t.must(f'{publish("court-bans")} --ground court_order {office.options}', 'sources')
     for reference in ('12/2026', '13/2026'):
@@ -107,7 +107,7 @@ def cases(t, office):
     for name in ('Conflict', 'Kept'):
         t.must(f'records correct {number(name)} --set birth_place=Hillside --yes {office.options}')
     for table in ('register-held', 'register-duplicates', 'register-doubts'):
-        t.must(f'{publish(table)} --skip-bad {office.options}', 'cases')
+        t.publish_as_it_stands(f'{publish(table)} --skip-bad {office.options}', office.options, 'cases')
     survivor = t.must(f'records show {number("Heir")} {office.options}')['attestation_number']
     t.must(f'records revoke {number("Heir", second=True)} --survivor {survivor} --yes {office.options}', 'survivor')
     listed = t.must(f'records cases {office.options}')

@@ -150,7 +150,7 @@ def registers(t, office):
         'renamed', f'version = 4\nsource = "Hospital"\nformer_source = "{cause["reference"]}"\nchange_limit = 20'))
     t.must(propose(office, 'whole', newest_mapping(office, 'nightly')) + ' --answer source=new', 'nightly proposal')
     for source in SOURCES:
-        t.must(publish(office, f'{source}-whole', newest_mapping(office, source)), 'mappings')
+        t.publish_as_it_stands(publish(office, f'{source}-whole', newest_mapping(office, source)), office.options, 'mappings')
     t.accepted('mapping', 'sources/first.toml', newest_mapping(office, 'renamed'))
     assert t.case('past the limit', publish(office, 'fourth-moved', 'sources/fourth.toml')).json['past_limit_case']
     t.must(f'records cases {office.options}', 'past the limit')

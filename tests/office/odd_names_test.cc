@@ -1,4 +1,4 @@
-// Nothing odd is attested in silence: a proposal asks about it, and a finished mapping warns of it.
+// Nothing odd is attested in silence: a proposal asks about it, and a finished mapping doubts it.
 
 #include "tables/text/odd_names.h"
 
@@ -11,10 +11,8 @@
 #include <string>
 
 #include "real_export.h"
-#include "tables/importer.h"
 #include "tables/mapping.h"
 #include "tables/proposal/proposal.h"
-#include "tables/table/table_row.h"
 
 namespace symbolon::office {
 namespace {
@@ -62,6 +60,7 @@ TEST(OddNames, RealNamesPass) {
         "แม่นมาศ",      "أم كلثوم",     "Madre de Dios"}) {
     EXPECT_FALSE(HasSignOfNoName(name)) << name;
     EXPECT_FALSE(SaysUnknownRelative(name)) << name;
+    EXPECT_FALSE(IsHalfUnknown(name)) << name;
   }
 }
 
@@ -101,7 +100,7 @@ TEST_F(OddTable, SignsGiveAMappingAWarningAndAProposalAQuestion) {
   EXPECT_THAT(Propose(table), ElementsAre("titles:signs=refuse"));
   EXPECT_THAT(Refusals(), ElementsAre("2 Surname sign_in_name"));
   EXPECT_THAT(Propose(table, {{"titles:signs", "keep"}}), IsEmpty());
-  EXPECT_THAT(Warnings(), ElementsAre("2 Surname sign_in_name"));
+  EXPECT_THAT(Warnings(), IsEmpty());
   Remember();
   EXPECT_THAT(Propose(table), IsEmpty());
 }
@@ -123,17 +122,16 @@ TEST_F(OddTable, AnUnknownFatherGivesAMappingAWarningAndAProposalAQuestion) {
   EXPECT_THAT(Warnings(), IsEmpty());
 }
 
-TEST_F(OddTable, AnUnknownFatherHoldsARowBackButASignDoesNot) {
-  const auto damaged_values = [](const std::string& surname) {
-    const std::string table = WithSurname(surname);
-    const Mapping mapping = ParseMapping(kEarlierMapping, "m.toml").value();
-    ImportedRow row;
-    EXPECT_TRUE(RecordReader::Create(mapping, {}, FileOfBytes(table)).value()->Next(row).value());
-    return row.damage.size();
-  };
-  EXPECT_EQ(damaged_values("Père inconnu"), 1);
-  EXPECT_EQ(damaged_values("NULL"), 1);
-  EXPECT_EQ(damaged_values("P*"), 0);
+TEST_F(OddTable, BothHalvesOfAnUnknownFatherAreInDoubt) {
+  Propose(WithFather("Mesk", "Olav"));
+  Read(WithFather("Père", "inconnu"), mapping_);
+  EXPECT_THAT(Warnings(),
+              ElementsAre("3 Father's first name looks_like_none", "3 Father's surname looks_like_none"));
+}
+
+TEST_F(OddTable, AMarkOfCancellationIsNoTitleToRemove) {
+  EXPECT_THAT(Propose(WithSurname("Orlan (cancelled)")), IsEmpty());
+  EXPECT_THAT(Warnings(), ElementsAre("2 Surname marked_row"));
 }
 
 TEST_F(OddTable, ASpareDateIsNoDateOfRegistrationInSilence) {

@@ -188,8 +188,7 @@ TEST_F(WholeTable, NoStatusIsLostWithItsCellOrRow) {
   Read(With(table, "\n12,", "\n11,"), mapping);
   EXPECT_TRUE(survey_.unreadable);
   Read(With(With(Births(), "Brian", "Brian (cancelled)"), "\n13,", "\n13 VOID,"));
-  EXPECT_THAT(Warnings(), ElementsAre("3 Given names title_in_name", "3 Given names marked_row",
-                                      "4 Entry No. marked_row"));
+  EXPECT_THAT(Warnings(), ElementsAre("3 Given names marked_row", "4 Entry No. marked_row"));
 }
 
 TEST_F(WholeTable, WhatIsNotUnderstoodMayBeAboutADeath) {
@@ -240,7 +239,7 @@ TEST_F(WholeTable, AColumnOfWholeNamesDrawsNoAdvice) {
   Read(whole, With(kEarlierMapping, "given_name = { column = \"Given names\" }\n", ""));
   EXPECT_THAT(Warnings(), IsEmpty());
   Read(absl::StrReplaceAll(whole, {{",Amina,", ",,"}, {",Brian,", ",,"}}));
-  EXPECT_THAT(Warnings(), ElementsAre("2 Surname whole_name", "3 Surname whole_name"));
+  EXPECT_THAT(Warnings(), ElementsAre("1 Surname whole_name"));
 }
 
 TEST_F(WholeTable, AWordForBothNamesOfAParentIsAskedAbout) {

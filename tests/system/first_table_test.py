@@ -54,8 +54,6 @@ class FirstTable(unittest.TestCase):
             self.assertNotIn('not one of the answers', shown)
             if 'Type yes' in shown:
                 answer = left.pop(0) if left else 'yes'
-            elif 'Is this right?' in shown:
-                answer = ''
             else:
                 answer = next((said for key, said in knows.items() if key in shown), '?')
                 self.assertNotEqual(answer, '?', shown)
@@ -90,12 +88,29 @@ class FirstTable(unittest.TestCase):
                               'publish', table, '--profile', self.net.profile(ISSUER, 'registrar'))
         self.assertEqual((code, at_source), (0, []), seen)
 
+    def test_each_doubt_costs_one_answer_and_enter_leaves_it_to_a_clerk(self) -> None:
+        table = self.net.folder / 'births.csv'
+        table.write_text('Number,Surname,Given names,Sex,Date of birth,Date of registration\n'
+                         '7/24,Mora,Noa,F,2024-01-14,2024-02-13\n8/24,Soto,Ida,F,1900-01-01,2024-02-14\n'
+                         '9/24,Vega,Joy (cancelled),F,2024-01-16,2024-02-15\n10/24,Rey,Ren?e,F,2024-01-17,2024-02-16\n'
+                         '11/24,Paz,Eva,F,2024-01-18,2024-02-17\n')
+        answers = {'"1900-01-01"': 'none', '"Joy (cancelled)"': 'leave out', '"Ren?e"': '', 'Type yes': 'yes'}
+        code, seen = converse(lambda shown: answers.pop(next(key for key in answers if key in shown)),
+                              'publish', table, '--type', 'birth', '--profile', self.net.profile(ISSUER, 'registrar'))
+        self.assertEqual((code, answers), (2, {}), seen)
+        self.assertNotIn('birth_date', self.net.records(ISSUER, 'show', '8/24').json['attributes'])
+        self.assertEqual(len(self.net.records(ISSUER, 'list').json['records']), 3)
+        (case,) = self.net.records(ISSUER, 'cases').json['cases']
+        self.assertEqual(case['doubt']['reason'], 'damaged_letters')
+
     def test_deaths_with_their_own_months_sexes_citizens_and_statuses(self) -> None:
         seen = self.publish('zgony.csv', {
             'Which type': 'Death', '"Lp."': 'Not published', '"Nazwisko"': 'Family name', '"Imiona"': 'Given names',
             '"Płeć"': 'Sex ("M" is Male, "K" is Female)', '"Miejscowość"': 'Place of death',
             'column "Obywatelstwo"': 'Nationality ("Niemcy" is Germany)', '"polskie" in': 'Polska',
             '"Stan aktu"': 'Status of the record ("aktualny" is valid, "projekt" is left out)'})
+        self.assertEqual(seen.count('The table is read as follows'), 1)
+        self.assertRegex(seen, r'Urodzony .*Date of birth   \(a guess\)')
         self.assertEqual(re.findall('is a sum|missing|required', seen), ['is a sum'])
         self.assert_record('1465/103/2024', family_name='Zając', given_name='Łucja', sex='F', birth_date='1950-01-09',
                            death_date='2024-10-30', registration_date='2024-11-05', death_place='Warszawa', nationality='POL')

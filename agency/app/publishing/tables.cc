@@ -219,8 +219,23 @@ absl::Status ReportOutcome(Context& context, const office::PublishSummary& s, Ta
   report.statuses = {counts[office::Act::kRevoke], counts[office::Act::kSuspend],
                      counts[office::Act::kReinstate]};
   report.refusals = RemarksOn(s.refusals, report.checked_only);
+  if (report.checked_only) report.doubts = s.doubts_with_examples;
   report.odd = RemarksOn(s.odd, report.checked_only);
   return ReportTwice(context, s.twice, report);
+}
+
+absl::StatusOr<std::vector<office::StatedAnswer>> StatedAnswersOf(const std::vector<AnswerToDoubt>& answers) {
+  std::vector<office::StatedAnswer> stated;
+  for (const auto& [column, name, word] : answers) {
+    const std::optional<identity::RejectCode> reason = identity::ReasonNamed(name);
+    const std::optional<office::DoubtAnswer> answer = office::DoubtAnswerNamed(word);
+    if (!reason || !answer ||
+        (answer == office::DoubtAnswer::kNone && !office::RuleOfDoubt(*reason).may_be_none))
+      return absl::InvalidArgumentError(
+          "doubts: give the column, the reason and one of the answers of a doubt that a check has listed");
+    stated.push_back({*reason, column, *answer});
+  }
+  return stated;
 }
 
 absl::StatusOr<office::PublishOptions> PublishOptionsOf(const TableRequest& o) {
@@ -246,6 +261,7 @@ absl::StatusOr<office::PublishOptions> PublishOptionsOf(const TableRequest& o) {
   for (const auto status : {ledger::Status::kValid, ledger::Status::kSuspended, ledger::Status::kRevoked}) {
     if (o.decide == ledger::StatusName(status)) options.decision = status;
   }
+  ASSIGN_OR_RETURN(options.doubt_answers, StatedAnswersOf(o.doubts));
   if (!o.decide.empty() && !options.decision)
     return absl::InvalidArgumentError("--decide: write valid, suspended or revoked");
   return options;
@@ -324,6 +340,12 @@ absl::StatusOr<office::PublishSummary> PublishInDialogue(Context& context, const
     }
     return context.Confirm(request.yes, question);
   };
+  if (request.answer_doubts) {
+    callbacks.answer_doubts = [&](const std::vector<office::DoubtQuestion>& questions) {
+      call.progress("", 0, 0);
+      return StatedAnswersOf(request.answer_doubts(questions)).value();
+    };
+  }
   if (!request.yes) callbacks.confirm_revoked = call.confirm;
   if (request.revoke_lost)
     callbacks.revoke_lost = std::bind_front(ConfirmRevokingLost, std::ref(context), request.yes);

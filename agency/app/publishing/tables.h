@@ -69,6 +69,12 @@ struct TableReport : office::TableOutcome {
   ExitCode exit_code() const { return ok ? kOk : kBadInput; }
 };
 
+// A person's answer to one of TableOutcome::doubts.
+struct AnswerToDoubt {
+  std::string column{}, reason{}, answer{};
+  SYMBOLON_FIELDS(column, reason, answer);
+};
+
 // The options of `symbolon publish`. Each operation ignores the options that do not apply to it.
 struct TableRequest {
   // `file` is the table, `mapping` the mapping file to read, and `propose` the mapping file to write.
@@ -84,8 +90,9 @@ struct TableRequest {
   // published versions. `again` also publishes records that were revoked or erased before. `yes` skips the confirmation
   // prompts. `attest_revoked` publishes rows that arrive revoked, so that look-ups find them as revoked.
   bool skip_bad = false, correct = false, again = false, yes = false, attest_revoked = false;
+  std::vector<AnswerToDoubt> doubts{};  // A person has seen these doubts of this very table.
   SYMBOLON_FIELDS(file, mapping, propose, type, name, decide, source, column, value, answer, keep_years,
-                  skip_bad, correct, again, yes, attest_revoked);
+                  skip_bad, correct, again, yes, attest_revoked, doubts);
 
   std::string sheet{}, out{};  // `out` is a folder that receives each row's credential
   uint32_t batch_size = 4096;
@@ -98,6 +105,8 @@ struct TableRequest {
   Note on_guesses = NoNote;
   // Shows the user the warnings, corrections and status changes before the first confirmation prompt.
   std::function<void(const TableReport&)> preview{};
+  // Asks a person about the doubts that hold rows, before anything is published.
+  std::function<std::vector<AnswerToDoubt>(const std::vector<office::DoubtQuestion>&)> answer_doubts{};
 };
 
 // Writes the mapping file `propose`, which must not exist yet.

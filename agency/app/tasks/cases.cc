@@ -13,9 +13,11 @@
 #include "client/files.h"
 #include "office/admission/vault_check.h"
 #include "office/answers/answer_case.h"
+#include "office/answers/answer_doubt.h"
 #include "office/answers/confirm_changes.h"
 #include "office/answers/status_answers.h"
 #include "office/executor/begin.h"
+#include "office/publish/published_doubts.h"
 #include "office/rules/admission_words.h"
 #include "office/rules/unapplied_case.h"
 #include "office/vault/cases/cases.h"
@@ -25,7 +27,8 @@ namespace symbolon::app {
 namespace {
 
 constexpr size_t kCasesOnPage = 50;
-constexpr std::string_view kAccept = "accept", kDismiss = "dismiss", kKeepPublished = "keep-published";
+constexpr std::string_view kAccept = "accept", kDismiss = "dismiss", kKeepPublished = "keep-published",
+                           kMeansNone = "none";
 
 // The cases of one kind offer the same answers.
 enum class CaseKind : uint8_t {
@@ -33,6 +36,7 @@ enum class CaseKind : uint8_t {
   kOtherValues,
   kTwoSources,
   kPastLimit,
+  kDoubt,
   kReplacedDocuments,
   kReturnedRow,
   kDuplicate,
@@ -64,6 +68,9 @@ constexpr AnswerOfKind kCaseAnswers[] = {
      "Keep the published values of one attribute. The table's next run counts its other changes afresh."},
     {CaseKind::kPastLimit, "discard", kDismiss,
      "The table was wrong. Forget its rows, and lift its provisional suspensions."},
+    {CaseKind::kDoubt, "real", kAccept, "The values are real. Publish them as they stand."},
+    {CaseKind::kDoubt, kMeansNone, kMeansNone, "These texts mean \"none\". Publish the rows without them."},
+    {CaseKind::kDoubt, "leave-out", kDismiss, "Leave these rows out, and later ones like them."},
     {CaseKind::kReplacedDocuments, "suspend-replaced", kAccept, "Suspend all these documents."},
     {CaseKind::kReplacedDocuments, "keep-valid", kDismiss, "Keep them valid."},
     {CaseKind::kReturnedRow, "lift", kAccept,
@@ -93,6 +100,7 @@ CaseKind KindOfCase(const office::Case& one) {
   }
   if (one.reason == office::kCaseOtherSource) return CaseKind::kTwoSources;
   if (one.reason == office::kCasePastLimit) return CaseKind::kPastLimit;
+  if (one.reason == office::kCaseDoubt) return CaseKind::kDoubt;
   if (one.reason == office::kCaseReplacedDocuments) return CaseKind::kReplacedDocuments;
   if (one.reason == office::kCaseReturnedRow) return CaseKind::kReturnedRow;
   if (one.reason == office::kCaseDuplicate) return CaseKind::kDuplicate;
@@ -103,10 +111,14 @@ CaseKind KindOfCase(const office::Case& one) {
   return CaseKind::kValidRecord;
 }
 
-std::vector<CaseAnswer> AnswersToCase(const office::Case& one) {
+absl::StatusOr<std::vector<CaseAnswer>> AnswersToCase(office::Vault& vault, const office::Case& one) {
+  ASSIGN_OR_RETURN(const office::DoubtQuestion doubt, one.reason == office::kCaseDoubt
+                                                          ? office::DescribeDoubt(vault, one)
+                                                          : office::DoubtQuestion());
   std::vector<CaseAnswer> answers;
   for (const auto& [kind, word, same_as, sentence] : kCaseAnswers) {
-    if (kind != KindOfCase(one)) continue;
+    if (kind != KindOfCase(one) || (word == kMeansNone && std::ranges::count(doubt.answers, word) == 0))
+      continue;
     answers.push_back({std::string(word), std::string(same_as), std::string(sentence),
                        kind == CaseKind::kDuplicate && same_as == kAccept});
   }
@@ -122,7 +134,8 @@ absl::StatusOr<std::string> AcceptOrDismiss(Context& context, uint64_t id, const
   RETURN_IF_ERROR(context.OpenVault());
   ASSIGN_OR_RETURN(const office::Case one, office::FindCase(context.vault(), id));
   std::vector<std::string> choices;
-  for (const CaseAnswer& offered : AnswersToCase(one)) {
+  ASSIGN_OR_RETURN(const std::vector<CaseAnswer> answers, AnswersToCase(context.vault(), one));
+  for (const CaseAnswer& offered : answers) {
     if (offered.word == word) return offered.same_as;
     choices.push_back(offered.word);
   }
@@ -178,20 +191,26 @@ absl::StatusOr<ShownCase> DescribeCase(Context& context, const office::Case& one
                   std::string(office::CaseSentence(one.reason)) + ".",
                   one.VisibleEvidence(),
                   one.origin,
-                  CanAccept(one),
-                  AnswersToCase(one)};
+                  CanAccept(one)};
+  ASSIGN_OR_RETURN(shown.answers, AnswersToCase(vault, one));
   shown.requests = RequestsThatSettle(one, waiting, vault.log().actor());
   if (views.contains(one.record)) shown.record.emplace(views.at(one.record));
   if (views.contains(one.against) && one.against != one.record) shown.against.emplace(views.at(one.against));
   if (one.reason == office::kCasePastLimit) RETURN_IF_ERROR(DescribeChanges(context, one, shown));
   if (one.reason == office::kCaseReplacedDocuments) RETURN_IF_ERROR(DescribeReplaced(context, one, shown));
-  if (one.reason == office::kCaseReturnedRow) shown.evidence.clear();
+  if (one.reason == office::kCaseDoubt) {
+    ASSIGN_OR_RETURN(shown.doubt, office::DescribeDoubt(vault, one));
+    shown.sentence = shown.doubt->Headline() + " " + shown.doubt->sentence;
+  }
+  if (one.reason == office::kCaseReturnedRow || one.reason == office::kCaseDoubt) shown.evidence.clear();
   if (one.reason == office::kCaseEndedElsewhere) {
     const office::UnappliedCase words = office::DescribeUnapplied(one);
     std::tie(shown.sentence, shown.origin) = std::tie(words.sentence, words.origin);
     shown.status_in_table = words.status;
     shown.not_applied = words.why;
   }
+  if (one.reason == office::kDoubtfulValue && !one.row)
+    shown.sentence = office::ObjectionsInWords(one.objections);
   if (!one.row) return shown;
   shown.explanation = one.objections.empty() ? shown.sentence : office::ObjectionsInWords(one.objections);
   ASSIGN_OR_RETURN(const identity::Record row,
@@ -221,6 +240,8 @@ absl::StatusOr<std::string> NoteOnAnswer(office::Vault& vault, uint64_t id, cons
   if (one.reason == office::kCaseUnknownAction)
     return std::string(
         "The connector now reads the held events again. If it does not run, run `symbolon office sync`.");
+  if (one.reason == office::kCaseDoubt && same_as != kDismiss)
+    return std::string("The rows take effect when their table is published again.");
   if (one.reason != office::kCasePastLimit || same_as == kDismiss) return std::string();
   ASSIGN_OR_RETURN(const office::ChangesOfCase changes, office::ChangesOf(vault, one));
   return std::string(changes.waiting.needs_table ? "The table's rows take effect when it is published again."
@@ -288,7 +309,8 @@ absl::StatusOr<DecideCase::Reply> DecideCase::Run(Context& context) const {
     RETURN_IF_ERROR(office::AnswerDuplicateCase(context.registrar(), context.vault(), id, survivor));
     return Reply{id, survivor};
   }
-  office::ClerksAnswer given{accepts ? office::Case::kAccepted : office::Case::kDismissed, {}, days};
+  office::ClerksAnswer given{
+      accepts ? office::Case::kAccepted : office::Case::kDismissed, {}, days, same_as == kMeansNone};
   if (same_as == kKeepPublished) given.kept_attribute = attribute;
   ASSIGN_OR_RETURN(const std::string note, NoteOnAnswer(context.vault(), id, same_as));
   ASSIGN_OR_RETURN(const auto attested, office::AnswerCase(context.registrar(), context.vault(), id, given));
@@ -302,9 +324,12 @@ absl::StatusOr<CheckRecords::Reply> CheckRecords::Run(Context& context) const {
     context.options().progress("checking", done, total);
     return absl::OkStatus();
   };
-  ASSIGN_OR_RETURN(const office::VaultChecked done, office::CheckVault(context.vault(), report));
+  office::PublishedDoubts doubts(context.vault());
+  ASSIGN_OR_RETURN(
+      const office::VaultChecked done,
+      office::CheckVault(context.vault(), report, std::bind_front(&office::PublishedDoubts::Check, &doubts)));
   context.options().progress("", 0, 0);
-  return Reply{done.records, done.opened, done.resumed};
+  return Reply{done.records, done.opened + doubts.opened(), done.resumed, doubts.found()};
 }
 
 }  // namespace symbolon::app

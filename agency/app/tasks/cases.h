@@ -51,6 +51,7 @@ struct ShownCase {
   // Only a case `past_limit` has these.
   Omittable<office::WaitingChanges> changes{};
   Omittable<std::vector<Example>> examples{};
+  Omittable<office::DoubtQuestion> doubt{};  // Only a case `doubt` has it.
   // A case `replaced_documents` has the number of those documents, and the first 100.
   Omittable<uint64_t> document_count{};
   Omittable<std::vector<RecordView>> documents{};
@@ -58,7 +59,8 @@ struct ShownCase {
   // other_office, shifted_row, doubtful_row, unconfirmed, overruled, or unknown if an earlier release has opened it.
   Omittable<std::string> status_in_table{}, not_applied{};
   SYMBOLON_FIELDS(id, time, reason, sentence, evidence, origin, can_accept, answers, row, record, against,
-                  requests, changes, examples, document_count, documents, status_in_table, not_applied);
+                  requests, changes, examples, doubt, document_count, documents, status_in_table,
+                  not_applied);
 };
 
 // Lists all that waits for a decision. A page has up to 50 open cases, the oldest first, and then the possible duplicates, the
@@ -114,7 +116,8 @@ struct CheckRecords {
   struct Reply {
     uint64_t checked = 0, opened = 0;
     bool resumed = false;
-    SYMBOLON_FIELDS(checked, opened, resumed);
+    uint64_t doubtful = 0;  // the valid records with a doubtful value that nobody has accepted
+    SYMBOLON_FIELDS(checked, opened, resumed, doubtful);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

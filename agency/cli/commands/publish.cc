@@ -8,6 +8,7 @@
 #include "app/publishing/tables.h"
 #include "cli/commands/command.h"
 #include "cli/confirm.h"
+#include "cli/doubts.h"
 #include "cli/office.h"
 #include "cli/propose.h"
 #include "office/model/case.h"
@@ -42,7 +43,7 @@ void PrintSums(const Console& console, const std::vector<office::ReasonSum>& sum
 
 // Includes the rows that a clerk has kept refused.
 uint64_t HeldRows(const app::TableReport& s) {
-  uint64_t held = 0;
+  uint64_t held = s.in_doubt;
   for (const office::ReasonSum& sum : s.sums) held += sum.reason == office::kNeedsDecision ? sum.rows : 0;
   return held;
 }
@@ -124,7 +125,7 @@ void PrintStatuses(const Console& console, const app::TableReport& s) {
     console.Line(fmt::format("  {} {}attested as revoked", Rows(s.revoked_attested, "row", "rows"),
                              s.checked_only ? "would be " : ""));
   if (s.left_out > s.revoked_attested)
-    console.Line(fmt::format("  {} not published, because of the status",
+    console.Line(fmt::format("  {} not published, because of the status or an answer",
                              Rows(s.left_out - s.revoked_attested, "row is", "rows are")));
   for (const auto& [done, count] : {std::pair("suspended", s.statuses.suspended),
                                     {"reinstated", s.statuses.reinstated},
@@ -224,9 +225,15 @@ std::string LastQuestion(const app::TableReport& s) {
 // Checks the table and shows the result, until the person accepts it. A report that cannot be published is returned
 // if the person changes nothing.
 absl::StatusOr<app::TableReport> ReviewTable(const Console& console, Session& session,
-                                             const app::TableRequest& request, MappingDialogue& dialogue) {
+                                             app::TableRequest& request, MappingDialogue& dialogue) {
+  DoubtQuestioner questioner(console);
   for (;;) {
     ASSIGN_OR_RETURN(auto s, session.Call(app::CheckTable{request}));
+    if (const auto answers = s.is_stopped ? std::vector<app::AnswerToDoubt>() : questioner.Ask(s.doubts);
+        !answers.empty()) {
+      request.doubts.insert(request.doubts.end(), answers.begin(), answers.end());
+      continue;
+    }
     PrintFirstRecord(console, s.first_records);
     dialogue.PrintReading();
     if (IsHopeless(s)) {
@@ -277,6 +284,9 @@ absl::StatusOr<ExitCode> Run(const Console& console, PublishArguments o) {
   }
   o.publish.on_guesses = std::bind_front(&Console::Doubtful, &console);
   if (o.check_only) return Check(console, session, o, dialogue);
+  DoubtQuestioner questioner(console);
+  if (IsPersonThere(console) && !is_guided && !o.publish.yes)
+    o.publish.answer_doubts = std::bind_front(&DoubtQuestioner::Ask, &questioner);
   if (IsPersonThere(console)) {
     o.publish.preview = [&](const app::TableReport& changes) {
       PrintCorrections(console, changes);

@@ -7,6 +7,7 @@
 #include "base/status_macros.h"
 #include "office/admission/admitter.h"
 #include "office/admission/known.h"
+#include "office/answers/answer_doubt.h"
 #include "office/answers/confirm_changes.h"
 #include "office/answers/status_answers.h"
 #include "office/executor/executor.h"
@@ -49,7 +50,10 @@ Intent IntentOfCase(const Case& one, const Comparison& found, const HeldRecord& 
   if (found.before) table.AddCorrection(*found.newest, *found.before, next.record);
   if (!found.before) table.AddNew(next.record, next.AsRegistered());
   Intent intent = table.Finish({}, 0, one.keep_years);
-  if (!IsAboutSomeValues(one) || one.objections.size() > 1) intent.counts[Act::kReinstate] = 1;
+  const auto others = std::ranges::count_if(
+      one.objections, [](const Objection& objection) { return objection.kind != Objection::kDoubtfulValue; });
+  if ((one.reason != kConflict && one.reason != kDoubtfulValue) || others > (one.reason == kConflict ? 1 : 0))
+    intent.counts[Act::kReinstate] = 1;
   intent.is_restricted |= next.is_restricted;
   intent.shown.push_back(std::string(kOverrideLine) + one.evidence);
   return intent;
@@ -100,7 +104,10 @@ absl::StatusOr<AttestationNumber> PublishCase(Registrar& registrar, Vault& vault
     return CaseChanged("A new case has the present objections: symbolon records cases");
   }
   CompleteVersion(found, admission, next);
-  if (next.overrides.empty()) next.overrides = one.objections;
+  const bool has_objections = !next.overrides.empty();
+  std::ranges::copy_if(one.objections, std::back_inserter(next.overrides), [&](const Objection& shown) {
+    return !has_objections || shown.kind == Objection::kDoubtfulValue;
+  });
   // The cause keeps the ground of its table, and does not get that of the answer.
   if (is_suspended) next.causes.insert(Cause::OfTable(one.source, one.ground));
   const Intent intent = IntentOfCase(one, found, next);
@@ -120,6 +127,13 @@ std::set<uint8_t> SlotsInConflict(const Case& one, const identity::Record& kept,
           kept.values[slot.number] != one.row->record.values[slot.number])
         now.insert(slot.number);
     }
+  }
+  if (!now.empty() || one.reason != kDoubtfulValue) return now;
+  // A doubt may name an attribute that stays, as when a new date of death makes an age unlikely.
+  for (const identity::Slot& slot : kept.type->slots) {
+    const bool is_stated =
+        slot.presence != identity::Presence::kDerived && one.row->record.values[slot.number];
+    if (is_stated && kept.values[slot.number] != one.row->record.values[slot.number]) now.insert(slot.number);
   }
   return now;
 }
@@ -164,6 +178,11 @@ std::optional<absl::Status> AnswerAboutSource(Registrar& registrar, Vault& vault
     return AnswerReplacedDocuments(registrar, vault, one, answer.state);
   if (one.reason == kCaseReturnedRow && accepts) return LiftReturnedRow(registrar, vault, one, answer.days);
   if (one.reason == kCaseUnknownAction) return AnswerUnknownAction(vault, one, answer.state);
+  if (one.reason == kCaseDoubt)
+    return AnswerDoubt(vault, one,
+                       answer.means_none ? DoubtAnswer::kNone
+                       : accepts         ? DoubtAnswer::kReal
+                                         : DoubtAnswer::kLeaveOut);
   if (one.reason != kCasePastLimit) return std::nullopt;
   if (answer.kept_attribute) return KeepPublishedValues(vault, one, *answer.kept_attribute);
   return accepts ? ConfirmChanges(registrar, vault, one) : DiscardChanges(registrar, vault, one);
@@ -187,7 +206,7 @@ absl::StatusOr<std::optional<AttestationNumber>> AnswerCase(Registrar& registrar
   ASSIGN_OR_RETURN(const Case one, Cases(vault).Get(id));
   if (answer == Case::kAccepted && one.reason == kCaseUnknownNumber)
     return absl::InvalidArgumentError(
-        "nothing was changed: this row is too short to be published. Answer acknowledge");
+        "nothing was changed: this row cannot be published. Answer acknowledge");
   if (answer == Case::kAccepted && !CanAccept(one))
     return absl::InvalidArgumentError(
         "this case offers no row: suspend or revoke its record, or give the answer that it lists");

@@ -11,7 +11,7 @@ inline bool CanAccept(const Case& one) {
   if (one.reason == kCaseUnknownNumber) return false;  // Its row is too short to be published.
   return one.row || one.reason == kCaseOtherSource || one.reason == kCaseDuplicate ||
          one.reason == kCasePastLimit || one.reason == kCaseReplacedDocuments ||
-         one.reason == kCaseReturnedRow || one.reason == kCaseUnknownAction;
+         one.reason == kCaseReturnedRow || one.reason == kCaseUnknownAction || one.reason == kCaseDoubt;
 }
 
 // Returns the values that accepting the case of a held row would publish.
@@ -22,6 +22,8 @@ struct ClerksAnswer {
   std::optional<std::string>
       kept_attribute{};  // This answers a case `past_limit` by keeping the attribute's values.
   uint64_t days = 0;     // Accepting a case `returned_row` needs it (LiftReturnedRow).
+  bool means_none =
+      false;  // This answers a case `doubt`, like accepting ("real") and dismissing ("leave out").
 };
 
 // Accepting a case publishes the row that was held back, which may need a second clerk's approval, or declares two data

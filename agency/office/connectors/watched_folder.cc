@@ -82,7 +82,7 @@ std::string OtherWarnings(const PublishSummary& summary) {
   for (const Unsearchable& way : summary.unsearchable) {
     if (way.has_key) text += way.Sentence() + "\n";
   }
-  return text.empty() ? text : "These rows were published, but may have mistakes.\n" + text;
+  return text.empty() ? text : "Please look at this.\n" + text;
 }
 
 // Empty: no row of the table is held.

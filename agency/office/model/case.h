@@ -22,6 +22,7 @@ namespace symbolon::office {
 // - duplicate_ended: The record was kept in place of a duplicate, whose status a table has changed.
 // - visa_may_have_ended: A revoked or suspended row may be about this visa, or about another with its number.
 // - past_limit: Rows of a source's tables are held, because a table was past its limit (office/model/run_memory.h).
+// - doubt: A doubt about one column holds rows of a source (tables/doubts.h).
 // - replaced_documents: A source has published renewals of documents that are still valid.
 // - returned_row: A suspending row has left its list and returned, and has suspended what a clerk had reinstated.
 // - unknown_action: OpenCRVS has a type of action, named in `evidence`, that may revoke. Accepting says that it does not.
@@ -33,7 +34,7 @@ inline constexpr char kCaseOtherSource[] = "other_source", kCaseFraudulentBirth[
                       kCaseDuplicate[] = "duplicate", kCaseDuplicateEnded[] = "duplicate_ended",
                       kCaseVisaMayHaveEnded[] = "visa_may_have_ended", kCasePastLimit[] = "past_limit",
                       kCaseReplacedDocuments[] = "replaced_documents", kCaseReturnedRow[] = "returned_row",
-                      kCaseUnknownAction[] = "unknown_action";
+                      kCaseUnknownAction[] = "unknown_action", kCaseDoubt[] = "doubt";
 
 // A list of statuses suspends or revokes a number that no record has, and its row is too short to be published. The case
 // holds that row, and cannot be accepted.
@@ -49,14 +50,15 @@ inline constexpr uint64_t kHeldRowLastsMs = uint64_t{30} * 86'400'000;
 inline constexpr size_t kMostCasesOfTable = 1000;
 
 struct Case {
-  // Vaults store these numbers. An example is no question, but one of the changes that a case `past_limit` shows.
+  // Vaults store these numbers. An example is no question, but one of the rows that a case `past_limit` or `doubt` shows.
   enum State : uint8_t { kOpen, kDismissed, kAccepted, kExample };
 
   std::string reason{};
-  RecordId record{};       // This is kNoRecord for a new row.
-  RecordId against{};      // the conflicting record, or kNoRecord
-  std::string evidence{};  // names attestations, grounds, attributes or sources, but no attribute values
-  std::string origin{};    // An example is "births.csv, line 7".
+  RecordId record{};   // This is kNoRecord for a new row.
+  RecordId against{};  // the conflicting record, or kNoRecord
+  std::string
+      evidence{};  // names attestations, grounds, attributes or sources. Only an example has a cell's text here.
+  std::string origin{};  // An example is "births.csv, line 7".
 
   // The following fields describe a held row as it was imported.
   std::shared_ptr<const HeldRecord> row{};

@@ -14,9 +14,10 @@ namespace symbolon::office {
 
 // Says what contradicts a row. It contains nothing personal.
 struct Evidence {
-  RecordId id{};                       // the contradicting record, if there is one
-  std::string subject{};               // Examples are "attestation 12" and "family_name, sex".
-  std::vector<std::string> grounds{};  // why that attestation was revoked or suspended
+  RecordId id{};          // the contradicting record, if there is one
+  std::string subject{};  // Examples are "attestation 12" and "family_name, sex".
+  std::vector<std::string>
+      grounds{};  // why that attestation was revoked or suspended, or the name of a doubt
   // These two repeat what `subject` names.
   std::optional<AttestationNumber> attestation{};
   std::vector<std::string> attributes{};
@@ -45,7 +46,7 @@ struct Objection {
     kRepeatsRow,
     kNotForeseen,
     kRevoked,        // A clerk brings the record back with `records reissue`.
-    kDoubtfulValue,  // A value that would replace another draws a warning of damage.
+    kDoubtfulValue,  // A single record has a doubt (tables/doubts.h).
     kRestored,       // The source has cancelled this entry, and lists it as valid again.
   };
   // Cases, the log and JSON have these names.
@@ -60,6 +61,8 @@ struct Objection {
 
   // Returns the objection to a row whose case a clerk has dismissed.
   static Objection OfRefusal() { return {kRevokedByOther, {.subject = "refused by a clerk"}}; }
+  // Returns the objection for one doubt about an attribute.
+  static Objection OfDoubt(const std::string& attribute, std::string_view doubt);
   bool IsRefusal() const { return evidence.subject == OfRefusal().evidence.subject; }
   std::string_view reason() const { return kNames[kind]; }
   std::string Text() const;  // An example is "repeats_ended (attestation 12: fraud)".
@@ -68,6 +71,8 @@ struct Objection {
 using Objections = std::vector<Objection>;
 
 bool HasObjection(const Objections& all, Objection::Kind kind);
+// Returns the doubts among these objections, each as ATTRIBUTE:REASON.
+std::vector<std::string> DoubtsAmong(const Objections& all);
 // Tells whether `now` repeats `earlier`. A row that its table has ended is a record of the vault by the next run.
 bool RepeatsObjection(const Objection& now, const Objection& earlier);
 

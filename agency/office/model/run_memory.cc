@@ -36,6 +36,26 @@ const RowChange* RunMemory::FindHeld(const RowChange& change) const {
   return same == all.end() ? nullptr : &*same;
 }
 
+// Another row's damaged letters may stand for a sound name that is published, and must not take that away.
+uint64_t OpenDoubt::Row::MarkForAnswer(identity::RejectCode doubt, DoubtAnswer answer) const {
+  const bool is_damage =
+      doubt == identity::RejectCode::kDamagedLetters || doubt == identity::RejectCode::kLegacyFont;
+  return answer == DoubtAnswer::kReal || (answer == DoubtAnswer::kNone && is_damage) ? of_real : of_text;
+}
+
+OpenDoubt& RunMemory::DoubtLike(const OpenDoubt& like) {
+  const auto same = std::ranges::find_if(
+      doubts, [&](const OpenDoubt& one) { return one.column == like.column && one.reason == like.reason; });
+  return same != doubts.end() ? *same
+                              : doubts.emplace_back(like.column, like.reason, like.may_be_none, like.table);
+}
+
+bool RunMemory::HasRowFor(uint64_t number) const {
+  return !HeldFor(number).empty() || std::ranges::any_of(doubts, [&](const OpenDoubt& doubt) {
+    return std::ranges::binary_search(doubt.rows, number, {}, &OpenDoubt::Row::number);
+  });
+}
+
 uint64_t DefaultAllowance(uint64_t records, uint64_t days) {
   constexpr uint64_t kLeast = 5, kRecordsPerDailyChange = 1000;
   return kLeast + records * days / kRecordsPerDailyChange;

@@ -14,6 +14,7 @@
 
 #include "office/model/act.h"
 #include "office/model/ids.h"
+#include "tables/doubts.h"
 
 namespace symbolon::office {
 
@@ -50,8 +51,9 @@ struct RowChange {
   uint64_t number = 0;  // a hash of the row's number
   Kind kind = kCorrection;
   uint64_t values = 0;  // a hash of what would change, so that a confirmation covers nothing else
-  RecordId record{};    // This is the version that would change, or kNoRecord.
-  std::vector<Attribute> attributes{};  // of a correction
+  // A new row that the answer to a doubt has released has its table's checksum in `values`.
+  RecordId record{};                    // This is the version that would change, or kNoRecord.
+  std::vector<Attribute> attributes{};  // of a correction, or of a misfit that would be one
 
   // The following are set once the row is held.
   State state = kWaiting;
@@ -83,6 +85,30 @@ struct HoldReason {
   uint64_t earlier_ms = 0;
   DatedTable later{};
   bool operator==(const HoldReason&) const = default;
+};
+
+// The rows of a source that one doubt about one column holds. It has hashes, and no personal data.
+struct OpenDoubt {
+  struct Row {
+    uint64_t number = 0;  // as in RowChange
+    // An answer is stored under one of these marks (MarkForAnswer).
+    uint64_t of_real = 0, of_text = 0;
+    uint32_t table = 0;  // the checksum of the last table that has listed it
+
+    uint64_t MarkForAnswer(identity::RejectCode doubt, DoubtAnswer answer) const;
+
+    auto operator<=>(const Row&) const = default;
+  };
+
+  std::string column{};  // It is empty for a doubt about whole rows.
+  identity::RejectCode reason{};
+  bool may_be_none = false;
+  DatedTable table{};                       // the last one with such rows
+  std::vector<Row> rows{};                  // in ascending order
+  std::map<uint32_t, DatedTable> tables{};  // those of all rows, by their checksums
+  std::vector<uint64_t> examples{};         // the ids under which Cases keeps rows to show them
+
+  bool operator==(const OpenDoubt&) const = default;
 };
 
 struct RunMemory {
@@ -120,6 +146,15 @@ struct RunMemory {
       last_listed_ms{};  // by the numbers whose suspending rows a table has lacked since
 
   std::set<RecordId> replaced{};  // The source has published renewals of these documents.
+
+  std::vector<OpenDoubt> doubts{};
+  std::map<uint64_t, DoubtAnswer> doubt_answers{};  // by the marks of OpenDoubt::Row
+
+  // Returns the open doubt with the column and reason of `like`, which is added without rows if there is none.
+  OpenDoubt& DoubtLike(const OpenDoubt& like);
+  // Tells whether a row with this number is held, by the limit or by a doubt.
+  bool HasRowFor(uint64_t number) const;
+  bool HasRows() const { return !held.empty() || !doubts.empty(); }
 
   // Returns for how many days a run at this time has an allowance.
   uint64_t AllowanceDays(uint64_t now_ms) const;

@@ -8,6 +8,11 @@
 
 namespace symbolon::office {
 
+std::string DoubtQuestion::Headline() const {
+  return fmt::format("{} {}{}.", rows, rows == 1 ? "row waits" : "rows wait",
+                     column.empty() ? "" : fmt::format(" because of the column \"{}\"", column));
+}
+
 std::string Unsearchable::Sentence() const {
   static const std::map<std::string_view, std::string_view> kDescriptions = {
       {"birth_year_only", "name and year of birth"},

@@ -42,6 +42,27 @@ struct ReasonSum {
   SYMBOLON_FIELDS(column, reason, rows, sentence);
 };
 
+// Asks about all rows that one doubt about one column holds (tables/doubts.h).
+struct DoubtQuestion {
+  // The first row with a text. It is personal data.
+  struct Example {
+    uint64_t line = 0;
+    std::string whose{}, value{};
+    uint64_t rows = 0;  // So many rows have this text.
+    SYMBOLON_FIELDS(line, whose, value, rows);
+  };
+
+  std::string column{};  // It is empty if the doubt concerns whole rows.
+  std::string reason{}, sentence{};
+  uint64_t rows = 0, texts = 0;  // So many rows are held, and they have so many different texts.
+  std::vector<std::string> answers{};
+  Omittable<std::vector<Example>> examples{};
+  SYMBOLON_FIELDS(column, reason, sentence, rows, texts, answers, examples);
+
+  // Returns a sentence such as `3 rows wait because of the column "Surname".`
+  std::string Headline() const;
+};
+
 struct NumberedRecord {
   Bytes number;  // The number includes its separators.
   identity::Record record;
@@ -58,11 +79,14 @@ struct TableOutcome {
   uint64_t expired = 0;          // records erased because their retention period is over
   uint64_t refused = 0;          // bad rows in the file
   uint64_t kept_refused = 0;     // those of them whose case a clerk has dismissed
-  uint64_t left_out = 0;         // rows with the status "revoked" or "leave out"; not counted in `rows`
+  uint64_t in_doubt = 0;         // those of them that `doubts` hold
+  uint64_t left_out =
+      0;  // rows with the status "revoked" or "leave out", or with that answer; not counted in `rows`
   // How many of the `left_out` rows are attested as revoked, and how many would be if the user confirmed it.
   uint64_t revoked_attested = 0, revoked_unconfirmed = 0;
   std::vector<ReasonSum> sums;  // the refusals, counted by reason
   std::vector<ReasonSum> warnings;
+  std::vector<DoubtQuestion> doubts;  // without examples
   std::vector<Unsearchable> unsearchable;
   std::string refused_file;  // the file that lists the bad rows, if the good rows were published without them
   std::vector<PublishedBatch> batches;
@@ -73,7 +97,7 @@ struct TableOutcome {
   uint64_t past_limit_case = 0;  // If rows of this table are held, this case asks about them.
   SYMBOLON_FIELDS(rows, attested, corrected, still_suspended, unchanged, ended, left_out, revoked_attested,
                   revoked_unconfirmed, expired, refused, sums, warnings, unsearchable, refused_file, batches,
-                  applied, not_revoked, not_suspended, kept_refused, held, past_limit_case);
+                  applied, not_revoked, not_suspended, kept_refused, held, past_limit_case, in_doubt, doubts);
 };
 
 // Counts the records of a publication by what undoing it does to them.

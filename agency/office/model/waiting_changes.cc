@@ -116,7 +116,7 @@ std::vector<std::string> WaitingChanges::Sentences() const {
   say(misfits,
       CountInWords(misfits, "row does", "rows do") +
           " not fit the published records. Such a row has another person's number, repeats a record under "
-          "another number, or differs from its record in a run that corrects nothing.");
+          "another number, or would change its record with a doubtful value or without --correct.");
   say(new_rows, CountInWords(new_rows, "new row waits", "new rows wait") + " too.");
   say(provisional, CountInWords(provisional, "record is", "records are") + " suspended provisionally.");
   say(not_suspended, CountInWords(not_suspended, "record stays", "records stay") +

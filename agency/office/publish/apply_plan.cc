@@ -24,6 +24,7 @@ absl::Status ChangeRecords(const PublishingOffice& office, const TableInput& tab
   const auto steps = [&](const ApplyStep& step) -> absl::Status {
     RETURN_IF_ERROR(UseAllowance(office.vault, table, plan));
     RETURN_IF_ERROR(HoldRows(office.vault, table, plan));
+    if (!plan.only_ends) RETURN_IF_ERROR(StoreDoubts(office.vault, table, plan));
     RETURN_IF_ERROR(NoteSource(office.vault, table.mapping));
     RETURN_IF_ERROR(plan.listed.StoreUnconfirmed());
     for (const Act act : {Act::kRevoke, Act::kSuspend})
@@ -130,6 +131,7 @@ absl::Status HoldPlan(const PublishingOffice& office, const TableInput& table, T
   summary.twice.clear();
   RETURN_IF_ERROR(DeclareSource(office.vault, table.mapping));
   RETURN_IF_ERROR(HoldRows(office.vault, table, plan));
+  RETURN_IF_ERROR(StoreDoubts(office.vault, table, plan));
   absl::Status suspended;
   if (is_confirmed && !plan.statuses.changes.empty()) {
     suspended = Executor(office.registrar).ApplyInSteps(IntentOfEndings(plan), [&](const ApplyStep& step) {

@@ -91,6 +91,10 @@ class RowAttester {
     RowPipeline<RowToPublish> pipeline;
     pipeline.wants = [&](uint64_t place) { return plan_.rows.Has(place); };
     pipeline.prepare = [&](RowToPublish& row) {
+      if (const auto emptied = plan_.rows.emptied.find(row.line); emptied != plan_.rows.emptied.end()) {
+        row.emptied = emptied->second;
+        records->Convert(row);
+      }
       row.ready =
           row.ok() ? MakeReady(office_.vault, std::make_unique<HeldRecord>(row.key, *std::move(row.record)))
                    : FileChanged(table_.options.file);
@@ -179,7 +183,11 @@ class RowAttester {
         (!decision.attests() || batch_.ClaimVersion(held, InitialStatusOf(decision), decision.version));
     if (!fits) {
       RETURN_IF_ERROR(SendBatch());
-      if (found.unmerged) held.record = *found.unmerged;
+      // It may have kept values, which the next comparison would not notice, so it is hashed again.
+      if (found.unmerged) {
+        held.record = *found.unmerged;
+        ASSIGN_OR_RETURN(ready, MakeReady(office_.vault, std::move(ready.held)));
+      }
       return TakeRow(row);
     }
     if (!decision.attests()) return LeaveOut(row, found, decision);

@@ -16,8 +16,8 @@ namespace {
 
 // Without a vault, every row is new.
 absl::StatusOr<PublishSummary> CheckRowsAlone(const PublishOptions& options, const Mapping& mapping,
-                                              const ledger::LookupRules& lookups,
-                                              const PlanRequest& request) {
+                                              const ledger::LookupRules& lookups, const PlanRequest& request,
+                                              std::span<const Refusal> late_doubts = {}) {
   PublishSummary summary;
   ASSIGN_OR_RETURN(const EndedRows ended, EndedRows::Read(options.file, mapping));
   RowJudge judge(options, ended, summary);
@@ -30,8 +30,15 @@ absl::StatusOr<PublishSummary> CheckRowsAlone(const PublishOptions& options, con
     if (decision.action != RowDecision::kRefuse) RETURN_IF_ERROR(revoked_rows.Note(row, {}));
     return std::string(decision.reason);
   };
-  ASSIGN_OR_RETURN(Survey survey, SurveyFile(options.file, mapping, check, {.between = request.between}));
+  ASSIGN_OR_RETURN(Survey survey, SurveyFile(options.file, mapping, check,
+                                             {.doubts = {nullptr, options.doubt_answers, late_doubts},
+                                              .between = request.between}));
+  // A pipe cannot be read again.
+  if (std::error_code ignored;
+      !survey.doubts.late.empty() && !survey.unreadable && !std::filesystem::is_other(options.file, ignored))
+    return CheckRowsAlone(options, mapping, lookups, request, survey.doubts.late);
   RETURN_IF_ERROR(ApplyEarlierAnswer(nullptr, mapping, survey));
+  HoldRowsWithUnreadStatus(survey);
   RETURN_IF_ERROR(ReportSurvey(nullptr, survey, mapping, lookups, summary));
   revoked_rows.Report(summary);
   return summary;
@@ -43,7 +50,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
                                          const ledger::LookupRules& lookups,
                                          const PublishCallbacks& callbacks) {
   ASSIGN_OR_RETURN(const Mapping mapping, LoadMappingWithAnswers(options, vault));
-  const PlanRequest request{.between = [&](uint64_t rows, uint64_t total) {
+  PlanRequest request{.between = [&](uint64_t rows, uint64_t total) {
     callbacks.on_checking(rows, total);
     return absl::OkStatus();
   }};
@@ -54,14 +61,16 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
                    RunMemories(*vault, *mapping.type, vault->log().office()).Of(source.name));
   const OfficeLog::As from_source(vault->log(), AuthorFrom(*vault, std::move(source)));
   const TableInput table{options, mapping, memory, NowMs()};
+  request.check_limit = [&](TablePlan& plan) {
+    plan.only_ends = plan.survey.unreadable;
+    return CheckLimit(*vault, table, plan);
+  };
   ASSIGN_OR_RETURN(TablePlan plan, PlanTable(*vault, table, request));
   PublishSummary& summary = plan.summary;
   summary.to_attest = plan.forecast.to_attest;
   summary.unchanged = plan.forecast.unchanged;
   summary.ended = plan.forecast.ended;
   RETURN_IF_ERROR(ReportSurvey(vault, plan.survey, mapping, lookups, summary));
-  plan.only_ends = plan.survey.unreadable;
-  RETURN_IF_ERROR(CheckLimit(*vault, table, plan));
   if (plan.changes.records > 0) RETURN_IF_ERROR(WarnOfUnnamedSources(*vault, mapping, summary.warnings));
   ForecastHold(plan, summary);
   plan.statuses.WarnOfOtherCauses(summary);

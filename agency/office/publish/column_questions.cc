@@ -92,23 +92,32 @@ absl::Status AddLaterAnswers(Vault& vault, Mapping& mapping) {
   return absl::OkStatus();
 }
 
-absl::Status WarnOfVanishedStatus(Vault& vault, const Mapping& mapping, Survey& survey) {
+absl::StatusOr<std::vector<Refusal>> WarningsOfVanishedStatus(Vault& vault, const Mapping& mapping,
+                                                              const RunMemory& memory,
+                                                              const std::vector<std::string>& columns) {
+  std::set<std::string> former;
+  for (const OpenDoubt& doubt : memory.doubts) {
+    if (doubt.reason == identity::RejectCode::kVanishedStatus) former.insert(doubt.column);
+  }
   ASSIGN_OR_RETURN(const StoredMappings stored,
                    mapping.lists_columns ? MappingStore(vault).Of(vault.log().office()) : StoredMappings());
+  // The source's older mappings count too, so that the answer "leave out" outlasts the table that has got it.
+  bool is_last = true;
   for (const StoredMapping& one : stored) {
-    const absl::StatusOr<Mapping> last = ParseMapping(one.text, one.name);
-    if (!last.ok() || RegisterOfMapping(*last) != RegisterOfMapping(mapping)) continue;
-    for (const StatusMapping& status : last->statuses) {
-      if (std::ranges::count(survey.columns, ColumnKey(status.column), ColumnKey) > 0) continue;
-      survey.warnings.push_back(
-          {status.column, "vanished_status",
-           fmt::format("The last table had a status in \"{}\". This one lacks the column, so cancelled rows "
-                       "would count as valid. Export it again.",
-                       status.column)});
-    }
-    break;
+    const absl::StatusOr<Mapping> earlier = ParseMapping(one.text, one.name);
+    if (!earlier.ok() || RegisterOfMapping(*earlier) != RegisterOfMapping(mapping) ||
+        earlier->only_statuses != mapping.only_statuses)
+      continue;
+    if (!std::exchange(is_last, false) && (earlier->source != mapping.source || !mapping.statuses.empty()))
+      continue;
+    for (const StatusMapping& status : earlier->statuses) former.insert(status.column);
   }
-  return absl::OkStatus();
+  std::vector<Refusal> warnings;
+  for (const std::string& column : former) {
+    if (std::ranges::count(columns, ColumnKey(column), ColumnKey) == 0)
+      warnings.push_back({0, column, identity::RejectCode::kVanishedStatus});
+  }
+  return warnings;
 }
 
 absl::Status OpenColumnQuestions(Vault& vault, const PublishOptions& options, const Mapping& mapping,

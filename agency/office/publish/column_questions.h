@@ -22,8 +22,11 @@ absl::StatusOr<bool> IsFirstSinceUpgrade(Vault& vault, const Mapping& mapping, c
 // to have the values that the user saw then. `vault` may be null.
 absl::Status ApplyEarlierAnswer(Vault* vault, const Mapping& mapping, Survey& survey);
 
-// Warns if the office's last table of this register had a status column that this one lacks.
-absl::Status WarnOfVanishedStatus(Vault& vault, const Mapping& mapping, Survey& survey);
+// Returns a warning for each column of statuses that the office's last table of this register had, and that is not among
+// `columns`. It lasts while its doubt is open in `memory`.
+absl::StatusOr<std::vector<Refusal>> WarningsOfVanishedStatus(Vault& vault, const Mapping& mapping,
+                                                              const RunMemory& memory,
+                                                              const std::vector<std::string>& columns);
 
 // Stores the survey's questions and answers. Call it before anything is published, so that no crash loses them.
 absl::Status OpenColumnQuestions(Vault& vault, const PublishOptions& options, const Mapping& mapping,

@@ -209,6 +209,34 @@ absl::Status HoldRows(Vault& vault, const TableInput& table, TablePlan& plan) {
       .status();
 }
 
+absl::Status StoreDoubts(Vault& vault, const TableInput& table, const TablePlan& plan) {
+  const FoundDoubts& found = plan.survey.doubts;
+  const auto store = [&](RunMemory& memory) -> absl::Status {
+    memory.doubt_answers.insert(found.answers.begin(), found.answers.end());
+    if (plan.limit.is_held) return absl::OkStatus();
+    for (OpenDoubt& doubt : memory.doubts)
+      std::erase_if(doubt.rows,
+                    [&](const OpenDoubt::Row& row) { return plan.changes.listed.contains(row.number); });
+    for (const FoundDoubts::Open& open : found.open) {
+      OpenDoubt& doubt = memory.DoubtLike(open.doubt);
+      doubt.table = {table.options.TableName(), table.now_ms};
+      // The rows of earlier tables still need some of their examples.
+      doubt.examples.resize(std::min(doubt.examples.size(), doubt.rows.empty() ? 0 : kMostExamples));
+      doubt.tables[plan.survey.checksum_of_cells] = doubt.table;
+      for (const OpenDoubt::Row& row : open.doubt.rows)
+        doubt.rows.emplace_back(row).table = plan.survey.checksum_of_cells;
+      for (const Case& example : open.example_rows) {
+        ASSIGN_OR_RETURN(doubt.examples.emplace_back(), Cases(vault).AddExample(example));
+      }
+    }
+    return absl::OkStatus();
+  };
+  if (found.open.empty() && found.answers.empty() && table.memory.doubts.empty()) return absl::OkStatus();
+  return RunMemories(vault, *table.mapping.type, vault.log().office())
+      .Change(table.memory.source, store)
+      .status();
+}
+
 absl::Status FinishRun(Vault& vault, const TableInput& table, TablePlan& plan) {
   const auto finish = [&](RunMemory& memory) -> absl::Status {
     RETURN_IF_ERROR(NoteProvisionalSuspensions(vault, table, plan, memory));

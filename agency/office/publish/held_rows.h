@@ -15,6 +15,10 @@ void WithholdStatuses(const TableInput& table, TablePlan& plan);
 // Stores the rows of a held table. Call it before its provisional suspensions are made.
 absl::Status HoldRows(Vault& vault, const TableInput& table, TablePlan& plan);
 
+// Stores the answers that a person has given to the table's doubts, and the rows that its other doubts hold, unless the
+// table is held. Call it before any row is attested.
+absl::Status StoreDoubts(Vault& vault, const TableInput& table, const TablePlan& plan);
+
 // Call it after a run's last change. It stores what the run means for the limit and the held rows, and reports the question.
 absl::Status FinishRun(Vault& vault, const TableInput& table, TablePlan& plan);
 

@@ -56,29 +56,12 @@ absl::Status WarnOfDoubtfulVisas(Vault& vault, const Comparison& found, Surveyed
   for (const RecordId visa : found.doubtful_visas) {
     ASSIGN_OR_RETURN(const Access access, vault.records().AccessTo(visa));
     if (access == Access::kHidden) continue;
-    row.doubts.push_back({"", kCaseVisaMayHaveEnded,
-                          "This row may be about published visas whose zones have other optional data. They "
-                          "stay valid until a clerk ends them: see `symbolon records cases`."});
+    row.remarks.push_back({"", kCaseVisaMayHaveEnded,
+                           "This row may be about published visas whose zones have other optional data. They "
+                           "stay valid until a clerk ends them: see `symbolon records cases`."});
     break;
   }
   return absl::OkStatus();
-}
-
-// A value that was damaged before may be mended in part.
-std::optional<identity::RejectCode> NewDamage(const ImportedRow& row, const Comparison& found) {
-  const std::optional<HeldRecord>& held = found.returning ? found.returning->held : found.before;
-  if (!held || found.known == Known::kUnchanged) return std::nullopt;
-  for (auto [slot, warning] : row.damage) {
-    // A single name is the family name, whatever its column.
-    if (!row.record->values[slot] && row.record->type->slots[slot].name.ends_with("given_name") &&
-        !held->record.values[slot])
-      --slot;
-    const std::optional<Bytes>&before = held->record.values[slot], &now = row.record->values[slot];
-    if (before && before != now &&
-        (warning != identity::RejectCode::kDamagedLetters || !HasDamagedLetters(*before)))
-      return warning;
-  }
-  return std::nullopt;
 }
 
 // A list of statuses publishes none of this row's values, and need not have the newest ones.
@@ -86,13 +69,14 @@ void ForgetDoubtsOfValues(SurveyedRow& row) {
   std::erase_if(row.warnings, [](const Refusal& warning) {
     return !warning.column.empty() && warning.reason != identity::RejectCode::kMarkedRow;
   });
-  std::erase_if(row.doubts, [](const RecordProblem& one) { return one.reason == "changed_by_other_source"; });
+  std::erase_if(row.remarks,
+                [](const RecordProblem& one) { return one.reason == "changed_by_other_source"; });
 }
 
 Admission LeaveOut(SurveyedRow& row, std::vector<RecordProblem> warnings) {
   row.status = RowStatus::kLeaveOut;
   row.warnings.clear();
-  row.doubts = std::move(warnings);
+  row.remarks = std::move(warnings);
   return {{RowDecision::kLeaveOut}};
 }
 
@@ -122,7 +106,6 @@ absl::StatusOr<RecordFacts> RowJudge::FactsOf(const SurveyedRow& row, const Comp
   }
   ASSIGN_OR_RETURN(facts.may_be_expired,
                    vault_ != nullptr ? statuses_->WarnOfExpired(row, found, summary_) : false);
-  facts.damage = NewDamage(row, found);
   return facts;
 }
 
@@ -133,7 +116,7 @@ absl::Status RowJudge::NoteEffects(SurveyedRow& row, const Comparison& found, co
   if (demand && demand->act != Act::kReinstate && found.newest && IsEvisa(*row.record->type)) {
     ASSIGN_OR_RETURN(const auto others,
                      WarningsOfOtherVisas(vault, {*found.newest}, vault.log().why().ground));
-    row.doubts.insert(row.doubts.end(), others.begin(), others.end());
+    row.remarks.insert(row.remarks.end(), others.begin(), others.end());
   }
   statuses_->Add(demand, row, found, decision);
   if (row.status == RowStatus::kLeaveOut &&
@@ -149,7 +132,6 @@ absl::Status RowJudge::NoteEffects(SurveyedRow& row, const Comparison& found, co
 
 absl::StatusOr<Admission> RowJudge::Judge(SurveyedRow& row, const Comparison& found) {
   const RowPolicy policy = PolicyOf(options_, row);
-  row.is_correction = policy.correct;
   row.unmerged = found.unmerged;
   row.repeats = kNoRecord;
   if (row.has_only_status && ended_.Outrank(row, found)) return LeaveOut(row, {});
@@ -175,7 +157,8 @@ absl::StatusOr<Admission> RowJudge::Judge(SurveyedRow& row, const Comparison& fo
 
   Admission decision = Admit(*row.record, row.warnings, found, std::move(facts), policy);
   if (row.IsLeftOut()) row.warnings.clear();
-  row.doubts = decision.warnings;
+  row.remarks = decision.warnings;
+  row.doubts = decision.doubts;
   if (row.has_only_status && !decision.attests()) ForgetDoubtsOfValues(row);
   row.objections = decision.objections.empty() ? "" : ExplainWaiting(decision);
   row.is_kept_refused = decision.is_answered;

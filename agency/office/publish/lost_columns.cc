@@ -29,23 +29,18 @@ void LostColumns::See(const SurveyedRow& row, const Comparison& found) {
   for (EmptyField& one : empty_) {
     const auto& published = found.before->record.values[one.field->slot->number];
     // A given name that remains alone becomes the family name, so the row may have a value.
-    if (published && published != row.record->values[one.field->slot->number] && one.losses++ == 0)
-      one.first_line = row.line;
+    if (published && published != row.record->values[one.field->slot->number]) ++one.losses;
   }
 }
 
-void LostColumns::Report(Survey& survey) const {
-  const std::string reason(identity::ReasonName(identity::RejectCode::kEmptyColumn));
-  const std::string sentence(identity::ReasonSentence(identity::RejectCode::kEmptyColumn));
+std::vector<Refusal> LostColumns::Warnings() const {
+  std::vector<Refusal> warnings;
   for (const EmptyField& one : empty_) {
-    const std::string column = one.field->ReportedColumn();
-    const auto is_same = [&](const ReasonSum& sum) { return sum.column == column && sum.reason == reason; };
     // A register may well take back one father.
-    if (one.losses < 2 || std::ranges::any_of(survey.warnings, is_same)) continue;
-    survey.warnings.push_back(
-        {column, reason, sentence, one.losses, std::to_string(one.first_line) + ", ..."});
-    survey.odd.push_back({one.first_line, column, reason, sentence});
+    if (one.losses > 1)
+      warnings.push_back({0, one.field->ReportedColumn(), identity::RejectCode::kEmptyColumn});
   }
+  return warnings;
 }
 
 }  // namespace symbolon::office

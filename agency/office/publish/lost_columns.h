@@ -18,13 +18,13 @@ class LostColumns {
 
   // Call it for each good row.
   void See(const SurveyedRow& row, const Comparison& found);
-  // Adds the warning `empty_column` for each lost column that lacks it.
-  void Report(Survey& survey) const;
+  // Returns the warning `empty_column` for each lost column.
+  std::vector<Refusal> Warnings() const;
 
  private:
   struct EmptyField {
     const FieldMapping* field = nullptr;
-    uint64_t losses = 0, first_line = 0;  // of the rows that would take the name from their records
+    uint64_t losses = 0;  // So many rows would take the name from their records.
   };
   std::vector<EmptyField> empty_;
 };

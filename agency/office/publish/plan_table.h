@@ -21,8 +21,11 @@ struct PlanRequest {
   };
   // Is called after every few hundred rows, while the vault is not being read. `total` is an estimate, or 0.
   std::function<absl::Status(uint64_t rows, uint64_t total)> between{};
+  // Gets the plan after its last row, and must call CheckLimit.
+  std::function<absl::Status(TablePlan&)> check_limit{};
 };
 
+// A table is read twice if some of its doubts show only after the last row, or if it is an older one whose rows an answer has released.
 // The vault's author must have the table's source. The plan refers to `vault`, and to what `table` refers to.
 absl::StatusOr<TablePlan> PlanTable(Vault& vault, const TableInput& table, const PlanRequest& request);
 

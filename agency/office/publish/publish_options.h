@@ -10,6 +10,7 @@
 
 #include "office/executor/begin.h"
 #include "office/publish/publish_summary.h"
+#include "tables/doubts.h"
 
 namespace symbolon::office {
 
@@ -29,6 +30,8 @@ struct PublishOptions {
   bool is_unattended = false;
   bool guesses_confirmed = false;  // by a person, although the mapping has open lines
   bool attest_revoked = false;     // the confirmation that RevokedRows needs
+  // A person has given these answers about this very table. The source keeps them for the rows that they settle.
+  std::vector<StatedAnswer> doubt_answers{};
 
   // Returns the name by which publications and cases call the table.
   std::string TableName() const {
@@ -39,6 +42,8 @@ struct PublishOptions {
 struct PublishCallbacks {
   // Asks a person for the confirmation that RevokedRows needs, if one is there.
   std::function<absl::Status(const std::string& question)> confirm_revoked = nullptr;
+  // Asks a person about the doubts that hold rows, if one is there. The table is planned again unless no answer is returned.
+  std::function<std::vector<StatedAnswer>(const std::vector<DoubtQuestion>&)> answer_doubts = nullptr;
   // Whether to revoke the attestations that the vault does not have. Without it they are an error.
   AskAboutLost revoke_lost = nullptr;
   // Asked before records are corrected or get another status. The summary has them.

@@ -70,13 +70,14 @@ struct PublishSummary : TableOutcome {
   std::vector<StatusInRow> status_changes;  // the first kMaxShown of them
   std::vector<Refused> refusals;            // the first kMaxShown of each sum
   std::vector<Refused> odd;                 // about rows that are good, likewise
-  std::vector<Correction> corrections;      // the first kMaxShown
-  std::vector<Kept> kept;                   // likewise
-  std::vector<Twice> twice;                 // likewise
-  std::vector<NumberedRecord> examples;     // the first kMostExamples good rows, as they are attested
-  std::vector<Bytes> example_numbers;       // their numbers, as the register writes them
-  std::string twice_file;                   // of a watched folder, if somebody seems to be registered twice
-  std::string warnings_file;                // of a watched folder, if there are other warnings
+  std::vector<DoubtQuestion> doubts_with_examples;
+  std::vector<Correction> corrections;   // the first kMaxShown
+  std::vector<Kept> kept;                // likewise
+  std::vector<Twice> twice;              // likewise
+  std::vector<NumberedRecord> examples;  // the first kMostExamples good rows, as they are attested
+  std::vector<Bytes> example_numbers;    // their numbers, as the register writes them
+  std::string twice_file;                // of a watched folder, if somebody seems to be registered twice
+  std::string warnings_file;             // of a watched folder, if there are other warnings
 
   // The first kMaxShown erased numbers that wait for a decision, by their lines.
   std::map<uint64_t, Bytes> erased_numbers;

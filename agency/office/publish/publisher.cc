@@ -28,7 +28,8 @@ namespace symbolon::office {
 namespace {
 
 // Unlike a dry run, this keeps the people who need protection, and lets other programs use the signing key.
-absl::StatusOr<TablePlan> PlanPublication(const PublishingOffice& office, const TableInput& table) {
+absl::StatusOr<TablePlan> PlanPublication(const PublishingOffice& office, const TableInput& table,
+                                          bool is_stopped) {
   const files::FileDescriptor pause = PauseBackgroundTagging(office.registrar.profile());
   RETURN_IF_ERROR(Filings(office.vault).CheckIsOpen(office.vault.log().office()));
   PlanRequest request{.finished = office.finished};
@@ -45,7 +46,24 @@ absl::StatusOr<TablePlan> PlanPublication(const PublishingOffice& office, const 
     at_last_turn = rows;
     return office.concurrent.LetOthersWork();
   };
+  request.check_limit = [&](TablePlan& plan) {
+    plan.survey.unreadable |= is_stopped;
+    plan.only_ends = is_stopped || plan.IsRefused(table.options);
+    if (plan.only_ends) plan.statuses.KeepOnlyEndings(/*only_certain=*/!plan.OnlyDiffers());
+    return CheckLimit(office.vault, table, plan);
+  };
   return PlanTable(office.vault, table, request);
+}
+
+absl::StatusOr<std::vector<StatedAnswer>> AskAboutDoubts(const PublishingOffice& office,
+                                                         const TablePlan& plan) {
+  std::vector<StatedAnswer> answers;
+  if (!office.callbacks.answer_doubts || plan.only_ends || plan.survey.doubts.open.empty()) return answers;
+  RETURN_IF_ERROR(office.concurrent.LetOthersWork([&] {
+    answers = office.callbacks.answer_doubts(QuestionsWithExamples(plan.survey.doubts));
+    return absl::OkStatus();
+  }));
+  return answers;
 }
 
 // A person may take long to answer, so others work meanwhile.
@@ -87,11 +105,13 @@ absl::Status PublishWhole(const PublishingOffice& office, const TableInput& tabl
 absl::StatusOr<PublishSummary> PlanAndApply(const PublishingOffice& office, const TableInput& table,
                                             bool is_stopped) {
   Vault& vault = office.vault;
-  ASSIGN_OR_RETURN(TablePlan plan, PlanPublication(office, table));
-  plan.survey.unreadable |= is_stopped;
-  plan.only_ends = is_stopped || plan.IsRefused(table.options);
-  if (plan.only_ends) plan.statuses.KeepOnlyEndings(/*only_certain=*/!plan.OnlyDiffers());
-  RETURN_IF_ERROR(CheckLimit(vault, table, plan));
+  ASSIGN_OR_RETURN(TablePlan plan, PlanPublication(office, table, is_stopped));
+  ASSIGN_OR_RETURN(const std::vector<StatedAnswer> answers, AskAboutDoubts(office, plan));
+  if (!answers.empty()) {
+    PublishOptions answered = table.options;
+    std::ranges::copy(answers, std::back_inserter(answered.doubt_answers));
+    return PlanAndApply(office, {answered, table.mapping, table.memory, table.now_ms}, is_stopped);
+  }
   WithholdStatuses(table, plan);
 
   PublishSummary& summary = plan.summary;

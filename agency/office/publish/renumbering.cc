@@ -8,6 +8,7 @@
 #include "base/status_macros.h"
 #include "identity/canonical/register_number.h"
 #include "office/admission/known.h"
+#include "office/publish/survey_published.h"
 #include "office/vault/records/filings.h"
 
 namespace symbolon::office {
@@ -20,6 +21,7 @@ class RenumberingPlanner {
   explicit RenumberingPlanner(Vault& vault) : vault_(vault) {}
 
   absl::StatusOr<std::string> Take(SurveyedRow& row) {
+    RETURN_IF_ERROR(ChooseReading(row));
     identity::Record record = *row.record;
     ASSIGN_OR_RETURN(const Comparison found, CompareWithVersions(vault_, record, row.key));
     if (found.known == Known::kOtherOffice) return kReasonOtherOffice;
@@ -70,6 +72,19 @@ class RenumberingPlanner {
     bool names_ended_number = false;
     bool is_explained = true;  // The row shows its old number, so the row of an erased record would, too.
   };
+
+  // A record that was published before the answer "none" has the row's cells as they stand.
+  absl::Status ChooseReading(SurveyedRow& row) {
+    const std::optional<ImportedRow>& whole = row.by_answers.with_all_cells;
+    if (!whole) return absl::OkStatus();
+    identity::Record record = *whole->record;
+    ASSIGN_OR_RETURN(const Comparison found, CompareWithVersions(vault_, record, row.key));
+    ASSIGN_OR_RETURN(const std::vector<MovedRow> moved, FindMoved(vault_, *whole, found, {}));
+    if (found.known == Known::kUnchanged ||
+        std::ranges::count(moved, Resemblance::kIdentical, &MovedRow::resemblance) > 0)
+      row.record = whole->record;
+    return absl::OkStatus();
+  }
 
   // The old number often stands in a column of its own.
   absl::StatusOr<std::vector<RecordId>> FollowCells(const SurveyedRow& row, OpenRow& open) {
@@ -136,8 +151,8 @@ class RenumberingPlanner {
 absl::StatusOr<Renumbering> PlanRenumbering(Vault& vault, const PublishOptions& options) {
   ASSIGN_OR_RETURN(const Mapping mapping, LoadMapping(options));
   RenumberingPlanner planner(vault);
-  ASSIGN_OR_RETURN(const Survey survey,
-                   SurveyFile(options.file, mapping, [&](SurveyedRow& row) { return planner.Take(row); }));
+  ASSIGN_OR_RETURN(const Survey survey, SurveyPublished(vault, options.file, mapping,
+                                                        [&](SurveyedRow& row) { return planner.Take(row); }));
   if (survey.unreadable)
     return absl::InvalidArgumentError(options.file + ": " + survey.refusals.at(0).Text());
   for (const Refused& odd : survey.odd) {

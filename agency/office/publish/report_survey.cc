@@ -2,7 +2,6 @@
 
 #include "base/status_macros.h"
 #include "office/admission/known.h"
-#include "office/publish/column_questions.h"
 #include "office/publish/retention_warnings.h"
 #include "office/publish/unsearchable.h"
 
@@ -13,12 +12,15 @@ absl::Status ReportSurvey(Vault* vault, Survey& survey, const Mapping& mapping,
   if (survey.seen && survey.good > 0) summary.unsearchable = FindUnsearchable(*survey.seen, lookups);
   // Look-ups find a list's records by their register's values, so nobody is warned.
   for (Unsearchable& way : summary.unsearchable) way.has_key &= !mapping.only_statuses;
-  if (vault != nullptr) RETURN_IF_ERROR(WarnOfVanishedStatus(*vault, mapping, survey));
   summary.rows = survey.good;
   summary.refused = survey.bad;
   summary.is_stopped = survey.unreadable;
   summary.has_blocking_rows = survey.bad > (survey.unreadable ? 0 : survey.waiting());
   summary.kept_refused = survey.kept_refused;
+  summary.in_doubt = survey.in_doubt;
+  for (const FoundDoubts::Open& open : survey.doubts.open)
+    summary.doubts.push_back(QuestionOfDoubt(open.doubt));
+  summary.doubts_with_examples = QuestionsWithExamples(survey.doubts);
   summary.left_out = survey.left_out;
   summary.refusals = std::move(survey.refusals);
   summary.sums = std::move(survey.sums);

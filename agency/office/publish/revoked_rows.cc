@@ -60,6 +60,7 @@ absl::Status RevokedRows::Note(SurveyedRow& row, const Comparison& found) {
   }
   is_wanted_.resize(row.place);
   is_wanted_.push_back(true);
+  if (!row.emptied.empty()) emptied_[row.place] = row.emptied;
   ++count_;
   return absl::OkStatus();
 }
@@ -102,7 +103,12 @@ absl::Status RevokedRows::Publish(const Mapping& mapping, const Survey& survey,
   std::set<Bytes> numbers;
   RowPipeline<RowInWork> pipeline;
   pipeline.wants = [&](uint64_t place) { return place < is_wanted_.size() && is_wanted_[place]; };
-  pipeline.prepare = [](RowInWork&) {};
+  pipeline.prepare = [&](RowInWork& row) {
+    const auto emptied = emptied_.find(row.place);
+    if (emptied == emptied_.end()) return;
+    row.emptied = emptied->second;
+    records->Convert(row);
+  };
   pipeline.take = [&](std::span<RowInWork> rows) -> absl::Status {
     for (RowInWork& row : rows) {
       if (!row.ok()) return FileChanged(options_.file);

@@ -3,6 +3,7 @@
 // revoked. That is permanent, so the user must confirm it once for each mapping. These rows are published last, so they
 // cannot block other rows.
 
+#include <map>
 #include <set>
 #include <vector>
 
@@ -41,6 +42,7 @@ class RevokedRows {
   std::set<uint64_t> erased_numbers_;
   // Whether each row of the table is to be attested as revoked.
   std::vector<bool> is_wanted_;
+  std::map<uint64_t, std::vector<size_t>> emptied_;  // RowInWork::emptied, by the places of those rows
   uint64_t count_ = 0;
   bool is_confirmed_ = false;
 };

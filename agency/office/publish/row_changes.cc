@@ -40,6 +40,14 @@ RowChange MisfitOf(const ImportedRow& row, RecordId record) {
   return {MarkOfNumber(row.key, *row.record), RowChange::kMisfit, MarkOfValues(*row.record), record};
 }
 
+// The question names the attributes, so that a clerk can keep their published values.
+RowChange MisfitOfChanged(const ImportedRow& row, const Comparison& found) {
+  RowChange misfit = MisfitOf(row, found.newest.value_or(kNoRecord));
+  if (found.known == Known::kChanged && !found.has_other_names && !found.is_other_twin)
+    misfit.attributes = NewVersionBy(row, found).attributes;
+  return misfit;
+}
+
 // Without `--correct`, a bad export's only sign may be that many rows differ from their records.
 bool ContradictsItsRecord(const Comparison& found, const Admission& decision) {
   if (decision.action != RowDecision::kRefuse) return false;
@@ -75,19 +83,21 @@ void RowChanges::Add(OnLine one, const ImportedRow* row) {
 }
 
 void RowChanges::AddListed(const RunMemory& memory, const ImportedRow& row) {
-  if (memory.held.empty()) return;
-  if (const uint64_t number = MarkOfNumber(row.key, *row.record); !memory.HeldFor(number).empty())
+  if (!memory.HasRows()) return;
+  if (const uint64_t number = MarkOfNumber(row.key, *row.record); memory.HasRowFor(number))
     listed.insert(number);
 }
 
 void RowChanges::AddRow(const RunMemory& memory, const SurveyedRow& row, const Comparison& found,
                         const Admission& decision) {
   records += found.known == Known::kUnchanged || found.known == Known::kChanged;
-  AddListed(memory, row);
+  // A stranger's row says nothing about the record whose number it has.
+  if (found.known != Known::kOtherPerson) AddListed(memory, row);
   const bool is_first_table = memory.tables.empty();
   const bool has_record = found.known == Known::kChanged || found.known == Known::kEnded;
   if (has_record && !decision.attests() && !row.IsLeftOut() && !memory.held.empty() &&
-      (decision.reason == kChangedSincePublished || found.known == Known::kEnded))
+      (decision.reason == kChangedSincePublished || decision.reason == kDoubtfulValue ||
+       found.known == Known::kEnded))
     still_wanted.insert(NewVersionBy(row, found).Key());
 
   if (decision.action == RowDecision::kEnd) {
@@ -97,7 +107,7 @@ void RowChanges::AddRow(const RunMemory& memory, const SurveyedRow& row, const C
     // A register's first table has all its cancellations of many years.
     Add({ending, row.line, record != kNoRecord || !is_first_table});
   } else if (ContradictsItsRecord(found, decision)) {
-    Add({MisfitOf(row, found.newest.value_or(kNoRecord)), row.line}, &row);
+    Add({MisfitOfChanged(row, found), row.line}, &row);
   } else if (decision.attests() && has_record) {
     Add({NewVersionBy(row, found), row.line}, &row);
   } else if (decision.attests() && IsRegisteredTwice(row, is_first_table)) {
@@ -118,6 +128,17 @@ void RowChanges::AddStatuses(const StatusChanges& statuses) {
         one.act == Act::kReinstate && (one.is_provisional || statuses.returning.contains(one.id));
     if (one.effect != StatusEffect::kOnlyNoted && !is_free) Add({ChangeOfStatus(one), one.line});
   }
+}
+
+bool IsConfirmedCorrection(const RunMemory& memory, const ImportedRow& row, const Comparison& found) {
+  return !memory.held.empty() && found.known == Known::kChanged &&
+         IsConfirmed(memory, NewVersionBy(row, found));
+}
+
+std::optional<RowChange> MisfitInDoubt(const RunMemory& memory, const ImportedRow& row,
+                                       const Comparison& found) {
+  if (found.known != Known::kChanged || IsConfirmedCorrection(memory, row, found)) return std::nullopt;
+  return MisfitOfChanged(row, found);
 }
 
 RowChange ChangeOfStatus(const PlannedStatus& status) {

@@ -35,6 +35,8 @@ struct RowChanges {
   // Call it for each good row.
   void AddRow(const RunMemory& memory, const SurveyedRow& row, const Comparison& found,
               const Admission& decision);
+  // Call it for a row that doubts hold, with the result of MisfitInDoubt.
+  void AddMisfit(RowChange misfit, const ImportedRow& row) { Add({std::move(misfit), row.line}, &row); }
   // Call it for a bad row whose status reaches its record.
   void AddListed(const RunMemory& memory, const ImportedRow& row);
   // Call it for the lines of the revoked or erased records that the run leaves as they are, although their rows are admitted.
@@ -48,6 +50,12 @@ struct RowChanges {
   std::array<size_t, RowChange::kCountedKinds> examples_of_kind_{};
   SlotSet with_example_{};
 };
+
+// Tells whether a person has confirmed that the row replaces its record's values.
+bool IsConfirmedCorrection(const RunMemory& memory, const ImportedRow& row, const Comparison& found);
+// Returns what a row that doubts hold is to the limit. It is nothing unless the row would change a published record.
+std::optional<RowChange> MisfitInDoubt(const RunMemory& memory, const ImportedRow& row,
+                                       const Comparison& found);
 
 // Returns what a planned change of a status is to the limit.
 RowChange ChangeOfStatus(const PlannedStatus& status);

@@ -197,7 +197,7 @@ absl::StatusOr<std::vector<RecordProblem>> RowStatuses::AddUnknown(const Importe
   if (!is_open) return std::vector<RecordProblem>();
   return std::vector<RecordProblem>{
       {"", kCaseUnknownNumber,
-       "No record was found for this number, and the row is too short to be published. Check the number, and "
+       "No record was found for this number, and the row cannot be published. Check the number, and "
        "see `symbolon records cases`."}};
 }
 

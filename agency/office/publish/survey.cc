@@ -38,7 +38,6 @@ constexpr char kReasonsHeading[] = "⚠ What is wrong";
 
 std::string SentenceFor(std::string_view reason) {
   if (const std::string_view sentence = RowSentence(reason); !sentence.empty()) return std::string(sentence);
-  if (std::string sentence = DamageSentence(reason); !sentence.empty()) return sentence;
   if (reason == kNoBirthDate) return "These rows have no date of birth. They will be published without it.";
   return "These rows have no family name. They will be published without it.";
 }
@@ -48,9 +47,8 @@ Refused AsRefused(const Refusal& r) {
           r.earlier_line};
 }
 
-// Counts it, and keeps it to be shown unless there are many of the kind.
-void Note(const RecordReader& records, const RowInWork* row, Refused refused, std::vector<ReasonSum>& sums,
-          std::vector<Refused>& shown) {
+// Returns whether it is to be shown, because there are not many of the kind.
+bool CountInSum(const Refused& refused, std::vector<ReasonSum>& sums) {
   auto sum = std::ranges::find_if(sums, [&](const ReasonSum& s) {
     return s.column == refused.column && s.reason == refused.reason &&
            (s.sentence == kKeptRefused) == (refused.why == kKeptRefused);
@@ -62,7 +60,12 @@ void Note(const RecordReader& records, const RowInWork* row, Refused refused, st
   } else if (sum->rows == kLinesInSum + 1) {
     sum->lines += ", ...";
   }
-  if (sum->rows > kMaxShown) return;
+  return sum->rows <= kMaxShown;
+}
+
+void Note(const RecordReader& records, const RowInWork* row, Refused refused, std::vector<ReasonSum>& sums,
+          std::vector<Refused>& shown) {
+  if (!CountInSum(refused, sums)) return;
   if (row != nullptr) refused.row = records.AsItStands(*row, refused.column);
   shown.push_back(std::move(refused));
 }
@@ -96,7 +99,6 @@ void NoteBadRow(const RecordReader& records, const SurveyedRow& row, const std::
   const bool is_kept_refused = row.ok() && other == kNeedsDecision && row.is_kept_refused;
   if (is_kept_refused) ++survey.kept_refused;
   if (row.ok() && other == kChangedSincePublished) ++survey.differing;
-  if (row.ok() && !DamageSentence(other).empty()) ++(row.is_correction ? survey.held : survey.differing);
   BadRow bad{.line = row.line};
   const auto add = [&](Refused refused) {
     bad.reasons += (bad.reasons.empty() ? "" : " ") + refused.Text();
@@ -127,6 +129,29 @@ void NoteBadRow(const RecordReader& records, const SurveyedRow& row, const std::
   survey.bad_rows.push_back(std::move(bad));
 }
 
+void NoteRowInDoubt(const RecordReader& records, const SurveyedRow& row, Survey& survey) {
+  for (uint64_t* const count : {&survey.bad, &survey.held, &survey.in_doubt}) ++*count;
+  BadRow bad{.line = row.line};
+  for (const Refusal& doubt : row.doubts) {
+    bad.reasons += AsRefused(doubt).Text() + " ";
+    Note(records, &row, AsRefused(doubt), survey.sums, survey.refusals);
+  }
+  bad.reasons += kWaitsForAnswer;
+  survey.bad_rows.push_back(std::move(bad));
+}
+
+// The answer "none" has left too little of the row. Like a row in doubt, it stops no other.
+void NoteEmptiedRow(const RecordReader& records, const SurveyedRow& row, Survey& survey) {
+  ++survey.bad;
+  ++survey.held;
+  BadRow bad{.line = row.line};
+  for (const Refusal& fault : row.by_answers.refusals) {
+    bad.reasons += (bad.reasons.empty() ? "" : " ") + AsRefused(fault).Text();
+    Note(records, &row, AsRefused(fault), survey.sums, survey.refusals);
+  }
+  survey.bad_rows.push_back(std::move(bad));
+}
+
 void FindWhatItLacks(const Mapping& mapping, SurveyedRow& row) {
   row.lacks.clear();
   for (const FieldMapping& field : mapping.fields) {
@@ -142,7 +167,7 @@ void FindWhatItLacks(const Mapping& mapping, SurveyedRow& row) {
 
 void NoteGoodRow(const RecordReader& records, const Mapping& mapping, SurveyedRow& row, Survey& survey) {
   for (const Refusal& w : row.warnings) Note(records, &row, AsRefused(w), survey.warnings, survey.odd);
-  for (const RecordProblem& w : std::exchange(row.doubts, {}))
+  for (const RecordProblem& w : std::exchange(row.remarks, {}))
     Note(records, &row, {row.line, "", w.reason, w.sentence}, survey.warnings, survey.odd);
   if (row.IsLeftOut()) {
     ++survey.left_out;
@@ -163,10 +188,9 @@ void NoteGoodRow(const RecordReader& records, const Mapping& mapping, SurveyedRo
   survey.examples.push_back({std::move(row.key), *std::move(row.record)});
 }
 
-// What most rows lack is no mistake. And a few people have several names, none of which is a family name.
+// What most rows lack is no mistake.
 void ForgetWhatIsUsual(Survey& survey) {
   const auto is_usual = [&](const ReasonSum& w) {
-    if (w.reason == identity::ReasonName(identity::RejectCode::kWholeName)) return w.rows * 2 < survey.good;
     return (w.reason == kNoBirthDate || w.reason == kNoFamilyName) && w.rows * 2 > survey.good;
   };
   for (const ReasonSum& w : survey.warnings) {
@@ -198,8 +222,8 @@ void NameWhatIsThere(const Table& table, Survey& survey) {
 }
 
 // A column that is misread spoils rows that have no fault of their own.
-void NoteDoubts(const RecordReader& records, Survey& survey) {
-  for (const Refusal& doubt : records.Doubts()) {
+void NoteMisreadColumns(const RecordReader& records, Survey& survey) {
+  for (const Refusal& doubt : records.MisreadColumns()) {
     const Refused refused = AsRefused(doubt);
     survey.sums.insert(survey.sums.begin(),
                        {refused.column, refused.reason, refused.why, 1, std::to_string(doubt.line)});
@@ -217,26 +241,14 @@ Refused AsWarning(const ColumnChange& change, uint64_t line) {
   return status;
 }
 
-void NoteColumnChanges(const RecordReader& records, const std::vector<ColumnChange>& changes,
-                       Survey& survey) {
+void NoteColumnChanges(const RecordReader& records, Survey& survey) {
   survey.columns = records.table().header().fields;
-  for (const ColumnChange& change : changes) {
+  for (const ColumnChange& change : survey.column_changes) {
     Note(records, nullptr, AsWarning(change, records.table().header().line), survey.warnings, survey.odd);
     survey.questions[change.column] = change.codes;
     survey.columns.resize(std::max(survey.columns.size(), change.position + 1));
-    for (const auto& [place, line] : change.new_rows) {
-      if (!survey.unanswered.emplace(place, line).second) continue;
-      Refused refused{line, change.column, "status_unanswered",
-                      "This text may be a status, so the row waits. Propose the mapping again, or dismiss "
-                      "the question in `symbolon records waiting`."};
-      survey.bad_rows.push_back({line, refused.Text()});
-      Note(records, nullptr, std::move(refused), survey.sums, survey.refusals);
-    }
   }
   survey.columns = DistinctNames(survey.columns);
-  survey.good -= survey.unanswered.size();
-  survey.bad += survey.unanswered.size();
-  std::ranges::sort(survey.bad_rows, {}, &BadRow::line);
 }
 
 // Their rows are refused, but the records stay valid meanwhile.
@@ -248,6 +260,171 @@ void NoteUnknownStatuses(const Mapping& mapping, Survey& survey) {
       survey.questions[refused.column].merge(CodesOfText(*text));
   }
 }
+
+// Takes the rows of one reading.
+class Surveyor {
+ public:
+  Surveyor(const Mapping& mapping, RecordReader& records, const RowCheck& check, const SurveyHooks& hooks)
+      : mapping_(mapping),
+        records_(records),
+        check_(check),
+        hooks_(hooks),
+        doubts_(mapping, records, hooks.doubts) {}
+
+  uint64_t rows() const { return survey_.good + survey_.bad + survey_.left_out; }
+
+  // Thread-safe.
+  void Prepare(SurveyedRow& row) const {
+    row.by_answers = row.ok() ? doubts_.Prepare(row) : EmptiedRow();
+    if (!row.ok()) return;
+    FindWhatItLacks(mapping_, row);
+    hooks_.prepare(row);
+  }
+
+  absl::Status Take(SurveyedRow& row) {
+    const WipeOnExit wipe(row.stored);
+    survey_.checksum_of_cells += ChecksumOfRow(row.cells);
+    const bool counts_as_valid = row.ok() && row.status <= RowStatus::kValid;
+    RETURN_IF_ERROR(records_.FindRepeated(row));
+    ASSIGN_OR_RETURN(const std::string refusal, Judge(row));
+    if (counts_as_valid) {
+      if (!watch_) watch_.emplace(mapping_, records_.table().header().fields, records_.positions());
+      watch_->See(row.cells, row.place, row.is_new && row.ok() && refusal.empty());
+    }
+    if (row.ok() && refusal.empty()) {
+      NoteGoodRow(records_, mapping_, row, survey_);
+    } else if (row.status == RowStatus::kLeaveOut) {
+      ++survey_.left_out;  // A draft need not be complete.
+    } else if (refusal == kDoubtfulValue) {
+      return TakeInDoubt(row);
+    } else {
+      NoteBadRow(records_, row, refusal, survey_);
+    }
+    return absl::OkStatus();
+  }
+
+  absl::StatusOr<Survey> Finish() {
+    if (survey_.first_unread_line && !mapping_.statuses.empty()) {
+      survey_.sums.push_back(
+          {"", "statuses_not_read",
+           fmt::format("From line {} on, some or all rows could not be read. Their revocations and "
+                       "suspensions were not applied, so those papers stay valid until you mend the table.",
+                       *survey_.first_unread_line)});
+    }
+    ForgetWhatIsUsual(survey_);
+    if (watch_) survey_.column_changes = watch_->Finish();
+    std::erase_if(survey_.column_changes,
+                  [&](const ColumnChange& one) { return IsOrdinaryChange(mapping_, one); });
+    NoteColumnChanges(records_, survey_);
+    RETURN_IF_ERROR(NoteWarningsOfTable());
+    NoteUnknownStatuses(mapping_, survey_);
+    NoteMisreadColumns(records_, survey_);
+    NameWhatIsThere(records_.table(), survey_);
+    survey_.doubts = doubts_.Finish();
+    return std::move(survey_);
+  }
+
+ private:
+  // Returns why the RowCheck refuses a good row, or "".
+  absl::StatusOr<std::string> Judge(SurveyedRow& row) {
+    if (row.ok()) return JudgeGood(row);
+    row.status_applies = false;
+    for (const ImportedRow& reading : records_.Salvage(row)) {
+      ASSIGN_OR_RETURN(const bool applies, hooks_.refused(reading, row.cells));
+      row.status_applies |= applies;
+    }
+    return "";
+  }
+
+  // The source keeps a person's answer only for the rows that needed it, because the question has shown no others.
+  absl::StatusOr<std::string> JudgeGood(SurveyedRow& row) {
+    NoteSharedNumbers(row);
+    CountWholeNames(row);
+    const std::vector<Refusal> real = doubts_.Settle(row);
+    ASSIGN_OR_RETURN(std::string refusal, check_(row));
+    if (row.IsLeftOut()) return refusal;
+    if (!row.is_unchanged) doubts_.KeepGiven(row, real, DoubtAnswer::kReal);
+    if (!row.emptied.empty())
+      doubts_.KeepGiven(row, row.by_answers.with_all_cells->warnings, DoubtAnswer::kNone);
+    if (row.is_new) {
+      is_new_on_line_.resize(row.line);
+      is_new_on_line_.push_back(true);
+    }
+    return refusal;
+  }
+
+  absl::Status TakeInDoubt(SurveyedRow& row) {
+    if (doubts_.HasAnswer(row, row.doubts, DoubtAnswer::kLeaveOut)) {
+      doubts_.KeepGiven(row, row.doubts, DoubtAnswer::kLeaveOut);
+      ++survey_.left_out;
+      return absl::OkStatus();
+    }
+    if (!row.by_answers.refusals.empty() && doubts_.HasAnswer(row, row.doubts, DoubtAnswer::kNone)) {
+      doubts_.KeepGiven(row, row.doubts, DoubtAnswer::kNone);
+      NoteEmptiedRow(records_, row, survey_);
+    } else {
+      doubts_.Hold(row, row.doubts);
+      NoteRowInDoubt(records_, row, survey_);
+    }
+    return hooks_.held_in_doubt(row);
+  }
+
+  // The first row with a number is as doubtful as the second, but it has been taken by then.
+  void NoteSharedNumbers(const SurveyedRow& row) {
+    for (const Refusal& warning : row.warnings) {
+      const uint64_t first = warning.earlier_line;
+      if (warning.reason != identity::RejectCode::kSharedNumber || first >= is_new_on_line_.size() ||
+          !is_new_on_line_[first])
+        continue;
+      is_new_on_line_[first] = false;
+      first_with_number_.push_back({first, warning.column, warning.reason, row.line});
+    }
+  }
+
+  // A few people have several names, none of which is a family name. So only the whole table shows this doubt.
+  void CountWholeNames(SurveyedRow& row) {
+    constexpr auto kWholeName = identity::RejectCode::kWholeName;
+    for (const Refusal& warning : row.warnings) {
+      if (warning.reason == kWholeName) ++whole_names_[warning.column];
+    }
+    std::erase_if(row.warnings, [&](const Refusal& warning) {
+      return warning.reason == kWholeName &&
+             std::ranges::none_of(hooks_.doubts.late, [&](const Refusal& late) {
+               return late.reason == kWholeName && late.column == warning.column;
+             });
+    });
+  }
+
+  absl::Status NoteWarningsOfTable() {
+    ASSIGN_OR_RETURN(std::vector<Refusal> warnings, records_.Warnings());
+    ASSIGN_OR_RETURN(std::vector<Refusal> of_columns, hooks_.warn_of_columns(survey_));
+    for (Refusal& warning : of_columns) {
+      warning.line = records_.table().header().line;
+      if (std::ranges::count(warnings, warning) == 0) warnings.push_back(warning);
+    }
+    for (const auto& [column, count] : whole_names_) {
+      if (count * 2 >= rows())
+        warnings.push_back({records_.table().header().line, column, identity::RejectCode::kWholeName});
+    }
+    std::ranges::copy(first_with_number_, std::back_inserter(warnings));
+    for (const Refusal& warning : warnings) {
+      if (doubts_.AddLate(warning))
+        Note(records_, nullptr, AsRefused(warning), survey_.warnings, survey_.odd);
+    }
+    return absl::OkStatus();
+  }
+
+  const Mapping& mapping_;
+  RecordReader& records_;
+  const RowCheck& check_;
+  const SurveyHooks& hooks_;
+  TableDoubts doubts_;
+  std::map<std::string, uint64_t> whole_names_;  // by column
+  std::vector<bool> is_new_on_line_;
+  std::vector<Refusal> first_with_number_;
+  std::optional<ColumnWatch> watch_;
+  Survey survey_;
+};
 
 }  // namespace
 
@@ -284,73 +461,46 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mappin
                                   const SurveyHooks& hooks) {
   ASSIGN_OR_RETURN(std::unique_ptr<FileSource> source, FileSource::Open(file));
   ASSIGN_OR_RETURN(std::unique_ptr<RecordReader> records, OpenRecords(*source, mapping));
-  Survey survey;
+  Surveyor surveyor(mapping, *records, check, hooks);
   RowPipeline<SurveyedRow> pipeline;
   uint64_t cut = 0;
-  std::optional<ColumnWatch> watch;
   pipeline.wants = [&](uint64_t place) {
     cut = place + 1;
     return true;
   };
-  pipeline.prepare = [&](SurveyedRow& row) {
-    if (!row.ok()) return;
-    FindWhatItLacks(mapping, row);
-    hooks.prepare(row);
-  };
+  pipeline.prepare = std::bind_front(&Surveyor::Prepare, &surveyor);
   pipeline.take = [&](std::span<SurveyedRow> rows) -> absl::Status {
     RETURN_IF_ERROR(hooks.expect(rows));
     for (SurveyedRow& row : rows) {
-      const WipeOnExit wipe(row.stored);
       if (&row != &rows.back()) records->Expect((&row)[1]);
-      survey.checksum_of_cells += ChecksumOfRow(row.cells);
-      const bool counts_as_valid = row.ok() && row.status <= RowStatus::kValid;
-      RETURN_IF_ERROR(records->FindRepeated(row));
-      std::string other;
-      if (row.ok()) {
-        ASSIGN_OR_RETURN(other, check(row));
-      } else {
-        row.status_applies = false;
-        for (const ImportedRow& reading : records->Salvage(row)) {
-          ASSIGN_OR_RETURN(const bool applies, hooks.refused(reading, row.cells));
-          row.status_applies |= applies;
-        }
-      }
-      if (counts_as_valid) {
-        if (!watch) watch.emplace(mapping, records->table().header().fields, records->positions());
-        watch->See(row.cells, row.place, row.is_new && row.ok() && other.empty());
-      }
-      if (row.ok() && other.empty()) {
-        NoteGoodRow(*records, mapping, row, survey);
-      } else if (row.status == RowStatus::kLeaveOut) {  // a draft need not be complete
-        ++survey.left_out;
-      } else {
-        NoteBadRow(*records, row, other, survey);
-      }
+      RETURN_IF_ERROR(surveyor.Take(row));
     }
     const double share = std::min(source->share_read(), 1.0);
-    return hooks.between(survey.good + survey.bad + survey.left_out,
+    return hooks.between(surveyor.rows(),
                          share > 0 ? static_cast<uint64_t>(static_cast<double>(cut) / share) : 0);
   };
   RETURN_IF_ERROR(pipeline.Run(*records));
-  if (survey.first_unread_line && !mapping.statuses.empty()) {
-    survey.sums.push_back(
-        {"", "statuses_not_read",
-         fmt::format("From line {} on, some or all rows could not be read. Their revocations and "
-                     "suspensions were not applied, so those papers stay valid until you mend the table.",
-                     *survey.first_unread_line)});
-  }
-  ForgetWhatIsUsual(survey);
-  ASSIGN_OR_RETURN(const std::vector<Refusal> warnings, records->Warnings());
-  for (const Refusal& w : warnings) Note(*records, nullptr, AsRefused(w), survey.warnings, survey.odd);
-  std::vector<ColumnChange> changes = watch ? watch->Finish() : std::vector<ColumnChange>();
-  std::erase_if(changes, [&](const ColumnChange& one) { return IsOrdinaryChange(mapping, one); });
-  NoteColumnChanges(*records, changes, survey);
-  NoteUnknownStatuses(mapping, survey);
-  NoteDoubts(*records, survey);
-  NameWhatIsThere(records->table(), survey);
+  ASSIGN_OR_RETURN(Survey survey, surveyor.Finish());
   survey.digest = source->Finish();
   survey.trail = source->TakeTrail();
   return survey;
+}
+
+void HoldRowsWithUnreadStatus(Survey& survey) {
+  for (const ColumnChange& change : std::exchange(survey.column_changes, {})) {
+    if (!survey.questions.contains(change.column)) continue;
+    for (const auto& [place, line] : change.new_rows) {
+      if (!survey.unanswered.emplace(place, line).second) continue;
+      Refused refused{line, change.column, "status_unanswered",
+                      "This text may be a status, so the row waits. Propose the mapping again, or dismiss "
+                      "the question in `symbolon records waiting`."};
+      survey.bad_rows.push_back({line, refused.Text()});
+      if (CountInSum(refused, survey.sums)) survey.refusals.push_back(std::move(refused));
+    }
+  }
+  survey.good -= std::min<uint64_t>(survey.good, survey.unanswered.size());
+  survey.bad += survey.unreadable ? 0 : survey.unanswered.size();
+  std::ranges::sort(survey.bad_rows, {}, &BadRow::line);
 }
 
 absl::Status WriteBadRows(const std::string& file, const Mapping& mapping, const Survey& survey,

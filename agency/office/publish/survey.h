@@ -12,7 +12,9 @@
 #include "base/bytes.h"
 #include "office/model/given_record.h"
 #include "office/publish/publish_options.h"
+#include "office/publish/table_doubts.h"
 #include "tables/importer.h"
+#include "tables/proposal/column_changes.h"
 
 namespace symbolon::office {
 
@@ -30,10 +32,11 @@ struct Survey {
   uint64_t bad = 0;
   uint64_t held = 0;          // So many bad rows only wait for a decision, and do not stop the others.
   uint64_t kept_refused = 0;  // A clerk has answered so many of those.
+  uint64_t in_doubt = 0;      // Doubts hold so many of those.
   uint64_t differing = 0;     // So many bad rows only differ from their records.
   std::optional<uint64_t> first_unread_line;  // From here on, rows may not even have been read.
   bool waits_for_clerk = false;               // One of those needs its case, although the table is refused.
-  uint64_t left_out = 0;                      // by their status
+  uint64_t left_out = 0;                      // by their status, or by the answer to a doubt
   std::vector<Refused> refusals;              // the first kMaxShown of each sum
   std::vector<ReasonSum> sums;                // of all refusals
   std::vector<Refused> odd;                   // about good rows, likewise
@@ -46,8 +49,10 @@ struct Survey {
       columns;  // as DistinctNames gives them, up to the last that is named or in question
   std::map<std::string, ColumnCodes> questions;  // the columns with unexplained texts that may be a status
   std::map<std::string, ColumnCodes> answered;   // the columns that ApplyEarlierAnswer has settled
+  std::vector<ColumnChange> column_changes;      // HoldRowsWithUnreadStatus takes them.
   // The lines of new records with such a text, by their places. They count as bad, but do not stop the other rows.
   std::map<uint64_t, uint64_t> unanswered;
+  FoundDoubts doubts;
   // The file as a whole has a problem (IsOfWholeFile): there are no good rows to go on with.
   bool unreadable = false;
   Digest digest{};
@@ -66,17 +71,26 @@ struct SurveyedRow : RowInWork {
   // For SurveyHooks::prepare to fill.
   RecordKeys keys;
   Bytes stored;
-  bool is_new = false;                // for the RowCheck to set, if the vault lacks the record
-  std::vector<RecordProblem> doubts;  // likewise: the warnings of its admission
-  std::string objections;             // likewise: why it waits
-  bool is_kept_refused = false;       // likewise: a clerk has answered its case
+  bool is_new = false;                 // for the RowCheck to set, if the vault lacks the record
+  bool is_unchanged = false;           // likewise, if it equals its record
+  std::vector<RecordProblem> remarks;  // likewise: the warnings of its admission
+  std::vector<Refusal> doubts;         // likewise: Admission::doubts
+  std::string objections;              // likewise: why it waits
+  bool is_kept_refused = false;        // likewise: a clerk has answered its case
   bool may_be_misread = false;  // likewise: only its personal number fits its record, so it stops the table
   RecordId repeats{};  // likewise: the office's valid record that this new row repeats under another number
   bool status_applies = false;  // SurveyHooks::refused has said so
-  bool is_correction = false;   // for the RowCheck to set, if the job may replace the record's values
+  EmptiedRow by_answers;
 };
 
 struct SurveyHooks {
+  KnownDoubts doubts{};
+  // Returns further warnings about whole columns, after the last row.
+  std::function<absl::StatusOr<std::vector<Refusal>>(const Survey&)> warn_of_columns = [](const Survey&) {
+    return std::vector<Refusal>();
+  };
+  // Gets each row that the RowCheck has refused for its doubts, unless an answer leaves it out.
+  std::function<absl::Status(SurveyedRow&)> held_in_doubt = [](SurveyedRow&) { return absl::OkStatus(); };
   // Gets every good row before `check`, on any thread.
   std::function<void(SurveyedRow&)> prepare = [](SurveyedRow&) {};
   // Gets every few hundred rows before `check`, the bad ones too.
@@ -97,6 +111,9 @@ struct SurveyHooks {
 using RowCheck = std::function<absl::StatusOr<std::string>(SurveyedRow&)>;  // "" is good
 absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mapping, const RowCheck& check,
                                   const SurveyHooks& hooks = {});
+
+// Holds the new rows that have an unexplained text in a column of Survey::questions.
+void HoldRowsWithUnreadStatus(Survey& survey);
 
 // Writes the header and the survey's bad rows as CSV in UTF-8, with the reasons in a new first column. No cell is a formula
 // (spreadsheet_text.h). The same mapping reads the result, because of its byte order mark.

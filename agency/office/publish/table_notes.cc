@@ -9,9 +9,10 @@
 #include "office/admission/admitter.h"
 #include "office/admission/known.h"
 #include "office/executor/executor.h"
-#include "office/publish/doubtful_values.h"
+#include "office/publish/withdrawn_values.h"
 #include "office/rules/guarantees.h"
 #include "office/rules/hold.h"
+#include "office/rules/unapplied_case.h"
 #include "office/vault/cases/cases.h"
 #include "office/vault/offices/offices.h"
 #include "office/vault/sources/survivors.h"
@@ -116,6 +117,11 @@ absl::Status TableNotes::AddSettledConflicts(const ImportedRow& row, const Compa
   return absl::OkStatus();
 }
 
+bool SaysCancelled(const Refusal& warning) {
+  return warning.reason == identity::RejectCode::kStruckRow ||
+         (warning.reason == identity::RejectCode::kMarkedRow && !warning.column.empty());
+}
+
 absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, const Admission& admission,
                              const RowPolicy& policy) {
   const std::string& source = this->source().name;
@@ -129,7 +135,20 @@ absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, co
     if (known) for_others_.to_withdraw.push_back(std::move(over));
   }
   RETURN_IF_ERROR(AddForSurvivor(row, found));
-  RETURN_IF_ERROR(AddRestored(row, found, policy));
+  // Its case would publish the row without showing the doubts.
+  if (admission.doubts.empty() || row.IsLeftOut()) RETURN_IF_ERROR(AddRestored(row, found, policy));
+  // Holding such a row, or leaving it out, does not end the certificate that its entry has already.
+  const std::optional<RecordId> published =
+      found.known == Known::kNew ? admission.facts.duplicate : found.newest;
+  if (published && row.status <= RowStatus::kValid && counted_cases_ < kMostCasesOfTable &&
+      std::ranges::any_of(row.warnings, SaysCancelled)) {
+    Case marked{kCaseEndedElsewhere, *published, kNoRecord, "revoked",
+                OriginOfUnapplied(source, row.line, NotApplied::kDoubtfulRow)};
+    marked.source = source;
+    ASSIGN_OR_RETURN(const std::optional<Case::State> known, Cases(vault_).StateOf(marked));
+    counted_cases_ += !known;
+    if (!known) for_others_.to_open.push_back(std::move(marked));
+  }
   if (admission.action != RowDecision::kRefuse) RETURN_IF_ERROR(AddSettledRefusals(row));
   for (const RecordId visa : found.doubtful_visas) {
     for_others_.to_open.push_back({.reason = kCaseVisaMayHaveEnded,
@@ -137,8 +156,8 @@ absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, co
                                    .evidence = std::string(kRowStatusNames[static_cast<size_t>(*row.status)]),
                                    .source = source});
   }
-  Objections doubts = DoubtsAboutValues(row, found, admission);
-  const bool is_held = admission.needs_case() || !doubts.empty();
+  Objections withdrawn = ObjectionsOfWithdrawnValues(row, found, admission);
+  const bool is_held = admission.needs_case() || !withdrawn.empty();
   if (!is_held) RETURN_IF_ERROR(AddSettledConflicts(row, found));
   const bool ends_others =
       found.of_other_office && (row.status == RowStatus::kRevoked || row.status == RowStatus::kSuspended);
@@ -146,7 +165,7 @@ absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, co
   Case one;
   if (is_held) {
     Admission asked = admission;
-    if (!doubts.empty()) asked.objections = std::move(doubts);
+    if (!withdrawn.empty()) asked.objections = std::move(withdrawn);
     one = CaseOfRow({.number = row.key, .record = *row.record, .written = row.written}, found, asked, policy,
                     vault_.log().author());
     one.origin = fmt::format(", line {}", row.line);

@@ -12,6 +12,9 @@
 
 namespace symbolon::office {
 
+// Tells whether the row is struck through, or has a word such as "(cancelled)". A colour says less.
+bool SaysCancelled(const Refusal& warning);
+
 // Not thread-safe.
 class TableNotes {
  public:

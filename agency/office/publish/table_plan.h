@@ -29,14 +29,16 @@ struct TableInput {
 // and more only for the few rows about which the vault knows something.
 struct RowsToAttest {
   struct Findings {
-    RecordFacts facts{};          // They are set if they matter for the new version.
-    std::vector<Refusal> bars{};  // These warnings allow no new version. The second reading has no warnings.
+    RecordFacts facts{};  // They are set if they matter for the new version.
+    std::vector<Refusal>
+        bars{};  // These warnings and doubts allow no new version. The second reading has no warnings.
   };
 
   // By the place of a row, these say whether it is read again, and whether the vault has neither its number nor its person.
   std::vector<bool> is_planned{}, is_stranger{};
-  std::map<uint64_t, Findings> findings{};  // by line
-  std::vector<uint64_t> decided{};          // PublishOptions::decision settles the rows on these lines.
+  std::map<uint64_t, Findings> findings{};                       // by line
+  absl::flat_hash_map<uint64_t, std::vector<size_t>> emptied{};  // RowInWork::emptied, by line
+  std::vector<uint64_t> decided{};  // PublishOptions::decision settles the rows on these lines.
   uint64_t count = 0;
   uint64_t new_versions = 0;
   RecordId first_unseen{};  // The plan has seen all versions with smaller ids.

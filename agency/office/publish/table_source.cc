@@ -125,7 +125,8 @@ absl::Status NoteSource(Vault& vault, const Mapping& mapping) {
 }
 
 absl::Status WarnOfUnnamedSources(Vault& vault, const Mapping& mapping, std::vector<ReasonSum>& warnings) {
-  if (mapping.only_statuses || !mapping.former_sources.empty()) return absl::OkStatus();
+  if ((mapping.only_statuses && !IsUnnamed(mapping.source)) || !mapping.former_sources.empty())
+    return absl::OkStatus();
   ASSIGN_OR_RETURN(const KnownSources known, KnownSourcesOf(vault, *mapping.type));
   const std::string& name = vault.log().author().source.name;
   if (known.slots.contains(IdOfSource(name))) return absl::OkStatus();

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "office/rules/jurisdiction.h"
+#include "office/rules/record_doubts.h"
 #include "office/rules/suspension.h"
 #include "office/rules/unapplied_case.h"
 #include "tables/record_rules.h"
@@ -30,7 +31,7 @@ constexpr std::array<std::string_view, Objection::kNames.size()> kObjectionSente
     "list. If "
     "the row is right, propose the mapping again",
     "This record was revoked",
-    "The row would replace a published value with one that looks damaged, or that seems to mean \"none\"",
+    "A value may be wrong",
     "The source has cancelled this entry, and now lists it as valid again"};
 
 std::vector<RecordProblem> WarningsOfFacts(const Comparison& found, const RecordFacts& facts) {
@@ -83,6 +84,7 @@ std::vector<RecordProblem> WarningsOfFacts(const Comparison& found, const Record
 std::string_view CaseSentence(std::string_view reason) {
   if (reason == kCaseDuplicate) return "These two records seem to be about one person";
   if (reason == kCasePastLimit) return "A table would make changes that a person must confirm";
+  if (reason == kCaseDoubt) return "Rows of a table wait, because some of their values may be wrong";
   if (reason == kCaseReplacedDocuments)
     return "This source has published renewals, and the documents that they replace are still valid";
   if (reason == kCaseReturnedRow)
@@ -107,8 +109,8 @@ std::string_view CaseSentence(std::string_view reason) {
     return "A table calls this record revoked or suspended, but its row was not applied";
   if (reason == kCaseUnknownNumber)
     return "A list of statuses reports this paper, but no record was found for its number, and the row is "
-           "too "
-           "short to be published. If a register publishes the number later, it begins suspended";
+           "too short or too doubtful to be published. If a register publishes the number later, it begins "
+           "suspended";
   if (reason == kCaseVisaMayHaveEnded)
     return "A table has corrected, revoked or suspended a visa with this number and holder, and may mean "
            "this one. "
@@ -122,7 +124,7 @@ std::string_view CaseSentence(std::string_view reason) {
   if (reason == kCaseUnsealed)
     return "OpenCRVS has unsealed this record. It stays restricted until a clerk lifts that";
   if (reason == kCaseUnknownAction)
-    return "OpenCRVS has a type of action that this version does not know, so events with it are held. Ask "
+    return "OpenCRVS has a type of action that the connector does not know, so events with it are held. Ask "
            "the administrator of OpenCRVS whether it ends a registration";
   const auto* const name = std::ranges::find(Objection::kNames, reason);
   return name == Objection::kNames.end() ? reason : kObjectionSentences[name - Objection::kNames.begin()];
@@ -146,8 +148,8 @@ std::string_view RowSentence(std::string_view reason) {
            "them: export the table again, and do not save it in a spreadsheet.";
   }
   if (reason == kChangedSincePublished) {
-    return "The record was published before and is different now. With --correct the file's version "
-           "replaces it.";
+    return "The record was published before and is different now. `symbolon publish --correct` replaces it "
+           "with the file's version.";
   }
   if (reason == kNeedsDecision) {
     return "This row waits for a clerk, because another record or its mapping contradicts it. "
@@ -162,22 +164,16 @@ std::string_view RowSentence(std::string_view reason) {
   return "";
 }
 
-std::string DamageSentence(std::string_view reason) {
-  for (const identity::RejectCode code : kWarningsOfDamage) {
-    if (reason != identity::ReasonName(code)) continue;
-    return fmt::format(
-        "This row would replace a published value with a doubtful one ({}), so it waits. {} If the row is "
-        "right, accept its case in `symbolon records cases`, or use `symbolon records correct`.",
-        reason, identity::ReasonSentence(code));
-  }
-  return "";
-}
-
 std::string ObjectionsInWords(const Objections& objections) {
   std::string text;
   for (const Objection& one : objections) {
     const Evidence& evidence = one.evidence;
     text += fmt::format("{}{}", text.empty() ? "" : " ", kObjectionSentences[one.kind]);
+    if (one.kind == Objection::kDoubtfulValue && !evidence.grounds.empty()) {
+      const std::optional<identity::RejectCode> doubt = identity::ReasonNamed(evidence.grounds[0]);
+      text += fmt::format(" ({}). {}", evidence.Text(), doubt ? SentenceWithoutTable(*doubt) : "");
+      continue;
+    }
     const std::string grounds = evidence.withholds_grounds ? "" : CausesInWords(evidence.grounds);
     if (!evidence.subject.empty())
       text += fmt::format(" ({}{}{})", evidence.subject, grounds.empty() ? "" : ": ", grounds);
@@ -188,10 +184,11 @@ std::string ObjectionsInWords(const Objections& objections) {
 
 std::string ExplainWaiting(const Admission& admission) {
   if (admission.is_answered) return kKeptRefused;
-  const bool was_refused = std::ranges::any_of(admission.objections, &Objection::IsRefusal);
+  const bool needs_case =
+      std::ranges::any_of(admission.objections, &Objection::IsRefusal) || !admission.doubts.empty();
   return ObjectionsInWords(admission.objections) +
          " If this record is right, a clerk accepts it in `symbolon records cases`" +
-         (was_refused ? "." : ", or gives it again with --decide valid.");
+         (needs_case ? "." : ", or gives it again with --decide valid.");
 }
 
 RecordProblem OverrideWarning(const Objection& objection) {

@@ -13,8 +13,8 @@ namespace symbolon::office {
 std::string_view CaseSentence(std::string_view reason);
 // Explains a RowDecision's reason to the person who has the table. Returns an empty text for any other reason.
 std::string_view RowSentence(std::string_view reason);
-// Does the same for a row that is refused for one of kWarningsOfDamage. Returns "" for another reason.
-std::string DamageSentence(std::string_view reason);
+// This ends the reasons of a row that a doubt holds.
+inline constexpr char kWaitsForAnswer[] = "The row waits for an answer in `symbolon records cases`.";
 // Is shown instead of RowSentence(kNeedsDecision) if a clerk has answered already.
 inline constexpr char kKeptRefused[] =
     "A clerk has decided that this record stays refused, so no case is open. Remove it from the register. If "

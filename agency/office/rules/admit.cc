@@ -8,6 +8,7 @@
 #include "office/rules/hold.h"
 #include "office/rules/jurisdiction.h"
 #include "office/rules/people.h"
+#include "office/rules/record_doubts.h"
 #include "tables/record_rules.h"
 
 namespace symbolon::office {
@@ -31,8 +32,7 @@ RowDecision DecideRevoked(const Comparison& found, const RowPolicy& policy) {
   return {ends ? RowDecision::kEnd : RowDecision::kLeaveOut};
 }
 
-RowDecision DecideByNumber(const identity::Record& record, const Comparison& found, const RecordFacts& facts,
-                           const RowPolicy& policy) {
+RowDecision DecideByNumber(const identity::Record& record, const Comparison& found, const RowPolicy& policy) {
   const std::optional<RecordId> undecided = found.newest_is_undecided ? found.newest : std::nullopt;
   switch (found.known) {
     case Known::kNew:
@@ -42,7 +42,6 @@ RowDecision DecideByNumber(const identity::Record& record, const Comparison& fou
     case Known::kChanged: {
       if (policy.checks_digits && HaveLostDigits(found.before->record, record))
         return {RowDecision::kRefuse, identity::ReasonName(identity::RejectCode::kChangedNumber)};
-      if (facts.damage) return {RowDecision::kRefuse, identity::ReasonName(*facts.damage)};
       if (policy.correct || found.has_other_names) return {RowDecision::kAttest, "", found.newest};
       const size_t key = record.type->key_slot;
       return {RowDecision::kRefuse,
@@ -67,6 +66,7 @@ struct Applicant {
   const RecordFacts& facts;
   const RowReading& reading;
   const Breaches& breaches;
+  std::span<const Refusal> doubts;
 };
 
 std::optional<Evidence> EvidenceIf(bool applies, const Evidence& evidence = {}) {
@@ -86,10 +86,7 @@ std::optional<Evidence> UnforeseenAttributes(const Applicant& row) {
   for (const identity::Slot& slot : row.record.type->slots) {
     const bool is_published =
         row.found.before && row.found.before->record.values[slot.number] == row.record.values[slot.number];
-    // Holding back an earlier expiry would keep the old certificate valid.
-    const bool corrects_expiry = row.found.before && slot.name == "expiry_date";
-    if (row.reading.unforeseen[slot.number] && !is_published && !corrects_expiry)
-      names.emplace_back(slot.name);
+    if (row.reading.unforeseen[slot.number] && !is_published) names.emplace_back(slot.name);
   }
   return EvidenceIf(!names.empty(), Evidence::OfAttributes(names));
 }
@@ -158,17 +155,25 @@ Objections ObjectionsTo(const Applicant& row, const RowPolicy& policy) {
     std::optional<Evidence> evidence = check.find(row);
     if (evidence && policy.may_wait) all.push_back({check.kind, *std::move(evidence)});
   }
-  // A suspended row is red either way, and would be only amber while it waited.
-  if (policy.status == RowStatus::kSuspended && !row.found.before)
-    std::erase_if(all, [](const Objection& one) { return one.kind == Objection::kNotForeseen; });
+  if (policy.entrance == RowPolicy::kSingleRecord && policy.may_wait) {
+    for (const Refusal& doubt : row.doubts)
+      all.push_back(Objection::OfDoubt(doubt.column, doubt.reason_code()));
+  }
   if (row.breaches.refusal) all.push_back(Objection::OfRefusal());
   return all;
 }
 
+Objections WithAcceptedDoubts(const Admission& admission) {
+  Objections all = admission.objections;
+  all.insert(all.end(), admission.accepted.begin(), admission.accepted.end());
+  return all;
+}
+
+// Doubts follow from a row's values, so they do not tell two questions about it apart.
 std::set<Objection::Kind> KindsOf(const Objections& objections) {
   std::set<Objection::Kind> kinds;
   for (const Objection& one : objections) {
-    if (!one.IsRefusal())
+    if (!one.IsRefusal() && one.kind != Objection::kDoubtfulValue)
       kinds.insert(one.kind == Objection::kRepeatsRow ? Objection::kRepeatsEnded : one.kind);
   }
   return kinds;
@@ -240,7 +245,7 @@ Admission AdmitVersion(const Applicant& row, std::span<const Refusal> warnings, 
 }
 
 Admission AdmitValues(const Applicant& row, std::span<const Refusal> warnings, const RowPolicy& policy) {
-  const auto& [record, found, facts, reading, breaches] = row;
+  const auto& [record, found, facts, reading, breaches, doubts] = row;
   if (policy.status == RowStatus::kLeaveOut) return {{RowDecision::kLeaveOut}};
   if (found.known == Known::kOtherOffice) return {{RowDecision::kRefuse, kReasonOtherOffice}};
   if (policy.status == RowStatus::kRevoked) return {DecideRevoked(found, policy)};
@@ -250,9 +255,13 @@ Admission AdmitValues(const Applicant& row, std::span<const Refusal> warnings, c
   if (HasOnlyNewReading(record, found, reading) &&
       (is_refused || !policy.correct || policy.decision != ledger::Status::kValid))
     return {{RowDecision::kKeep}, {{Objection::kNewReading}}, {}, is_refused};
-  const RowDecision decision = DecideByNumber(record, found, facts, policy);
-  if (decision.attests() && facts.damage)
-    return {{RowDecision::kRefuse, identity::ReasonName(*facts.damage)}};
+  const RowDecision decision = DecideByNumber(record, found, policy);
+  // A doubt comes before the objections, whose case would publish the row without showing it.
+  const bool is_changed_row =
+      policy.entrance == RowPolicy::kTable && decision.reason == kChangedSincePublished;
+  if (!doubts.empty() && policy.entrance != RowPolicy::kSingleRecord &&
+      (decision.attests() || is_changed_row))
+    return {{RowDecision::kRefuse, kDoubtfulValue}};
   return decision.attests() ? AdmitVersion(row, warnings, decision, policy) : Admission{decision};
 }
 
@@ -271,7 +280,7 @@ Admission AdmitRow(const Applicant& row, std::span<const Refusal> warnings, cons
                                                              : policy.decision.has_value();
   if (row.facts.may_be_expired && !is_decided) return {{RowDecision::kRefuse, kNeedsDecision}};
   Admission admission = AdmitValues(row, warnings, policy);
-  const bool is_in_doubt = admission.action == RowDecision::kRefuse && row.facts.damage;
+  const bool is_in_doubt = admission.reason == kDoubtfulValue;
   const bool may_name_another = !admission.attests() && MayNameAnother(row);
   admission.applies_status = policy.status != RowStatus::kValid || (!may_name_another && !is_in_doubt);
   return admission;
@@ -287,6 +296,11 @@ struct AdmissionStamp {
   }
 };
 
+const identity::Record* PublishedValuesOf(const Comparison& found) {
+  const std::optional<HeldRecord>& held = found.returning ? found.returning->held : found.before;
+  return held ? &held->record : nullptr;
+}
+
 bool NeedsFacts(const Comparison& found, const RowPolicy& policy) {
   if (policy.status == RowStatus::kLeaveOut || policy.status == RowStatus::kRevoked) return false;
   return found.known == Known::kNew || found.known == Known::kUndecided ||
@@ -298,7 +312,21 @@ Admission Admit(const identity::Record& record, std::span<const Refusal> warning
                 RecordFacts facts, const RowPolicy& policy) {
   const Breaches breaches = CheckGuarantees({.is_published = found.before.has_value()}, {}, {facts.source},
                                             {.revoked_by = facts.revoked_by, .is_refused = facts.is_refused});
-  Admission admission = AdmitRow({record, found, facts, policy.reading, breaches}, warnings, policy);
+  // A row that arrives revoked is attested despite its doubts, so they count once a table would make it valid.
+  const bool returns = policy.entrance == RowPolicy::kTable && found.known == Known::kEnded;
+  std::vector<Refusal> doubts;
+  Objections accepted;
+  for (const Refusal& one : warnings) {
+    if (!DoubtsNewValue(one, record, returns ? nullptr : PublishedValuesOf(found))) continue;
+    if (IsAcceptedDoubt(one, policy.accepted_doubts)) {
+      accepted.push_back(Objection::OfDoubt(one.column, one.reason_code()));
+    } else {
+      doubts.push_back(one);
+    }
+  }
+  Admission admission = AdmitRow({record, found, facts, policy.reading, breaches, doubts}, warnings, policy);
+  admission.doubts = std::move(doubts);
+  admission.accepted = std::move(accepted);
   admission.facts = std::move(facts);
   admission.warnings = WarningsOf(admission, found, policy);
   if (policy.entrance == RowPolicy::kForm && !admission.attests() && admission.action != RowDecision::kKeep)
@@ -312,7 +340,7 @@ void MarkAdmitted(const Admission& admission, HeldRecord& next) {
   next.admitted = AdmissionStamp::If(admission.attests());
   next.to_compare = facts.to_compare;
   next.causes = facts.causes;
-  next.overrides = admission.objections;
+  next.overrides = WithAcceptedDoubts(admission);
   next.is_restricted |= facts.was_restricted || facts.copies_restricted;
   next.withholds_tags = facts.withholds_tags;
   // Whoever publishes a document as valid despite a death says that its holder is somebody else.
@@ -356,7 +384,7 @@ Causes AdmitLifting(const StoredVersion& one, const Causes& lifted, StatusDecisi
 }
 
 void ShowOverrides(const Admission& admission, Intent& intent) {
-  for (const Objection& one : admission.objections)
+  for (const Objection& one : WithAcceptedDoubts(admission))
     intent.shown.push_back(std::string(kOverrideLine) + one.Text());
 }
 
@@ -369,9 +397,9 @@ Case CaseOfRow(HeldRecord row, const Comparison& found, const Admission& admissi
   return {.reason = std::string(admission.objections.at(0).reason()),
           .record = found.newest.value_or(kNoRecord),
           .against = with_record == admission.objections.end() ? kNoRecord : with_record->evidence.id,
-          .evidence = EncodeObjections(admission.objections),
+          .evidence = EncodeObjections(WithAcceptedDoubts(admission)),
           .row = std::make_shared<const HeldRecord>(std::move(row)),
-          .objections = admission.objections,
+          .objections = WithAcceptedDoubts(admission),
           .source = author.source.name,
           .unmapped = author.source.unmapped,
           .ground = Cause::OfGround(author.why.ground).kind,

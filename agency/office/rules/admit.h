@@ -33,7 +33,8 @@ struct RowPolicy {
   // A table's `decision` does not cover a row that a clerk has refused. A form gets Admission::refusal.
   enum Entrance : uint8_t { kSingleRecord, kTable, kForm };
   Entrance entrance = kSingleRecord;
-  bool changes_values = true;  // It is false for a list that carries only statuses.
+  bool changes_values = true;                      // It is false for a list that carries only statuses.
+  std::span<const std::string> accepted_doubts{};  // as in GivenRecord
 };
 
 // The following constants are the reasons for refusing a row.
@@ -90,7 +91,6 @@ struct RecordFacts {
   // The row completes a date of which a clerk has accepted only the year, in a case `not_foreseen` or `new_reading`.
   bool year_was_accepted = false;
   bool is_in_open_case = false;  // A clerk could see this row's values in a case that is still open.
-  std::optional<identity::RejectCode> damage{};  // A value that would replace another has drawn this warning.
   // These flags cause only warnings. In order, they mean that the row resembles a revoked or suspended record; that its
   // number may be another spelling of an erased number; that it replaces a document that is still valid; that its
   // person has another valid visa with the same number; and that it is a card with the same number as a passport.
@@ -116,7 +116,7 @@ inline constexpr char kConflict[] = "conflict", kNewReading[] = "new_reading",
                       kDoubtfulValue[] = "doubtful_value";
 // Tells whether the case names attributes. If a clerk keeps their values, the row's other changes take effect.
 inline bool IsAboutSomeValues(const Case& one) {
-  return one.reason == kConflict || one.reason == kDoubtfulValue;
+  return one.reason == kConflict || (one.reason == kDoubtfulValue && one.row && one.record != kNoRecord);
 }
 
 // The decision about a row, with the findings that led to it.
@@ -128,6 +128,8 @@ struct Admission : RowDecision {
   bool applies_status = false;
   std::vector<RecordProblem> warnings{};
   std::optional<RecordProblem> refusal{};  // why a form is not published
+  std::vector<Refusal> doubts{};           // These are about values that the row would newly attest.
+  Objections accepted{};                   // the other such doubts, which RowPolicy::accepted_doubts names
 
   bool waits() const { return reason == kNeedsDecision || reason == kOtherTwin; }
   // Tells whether a clerk's decision has overridden the objections.
@@ -139,9 +141,14 @@ struct Admission : RowDecision {
   }
 };
 
+// Returns the values that the row's record has, or had when it was revoked. It is null for a new row.
+const identity::Record* PublishedValuesOf(const Comparison& found);
+
 // Tells whether the row could create a new version. Only then does Admit need the row's RecordFacts.
 bool NeedsFacts(const Comparison& found, const RowPolicy& policy);
-// Decides what happens to one row. `warnings` come from reading it, and `found` from comparing its number with the
+// Decides what happens to one row. `warnings` come from reading it, without the doubts that somebody has accepted. Any
+// other doubt about a new value refuses a table's row or a form, with the reason kDoubtfulValue, and is an objection to any other
+// record. `found` comes from comparing its number with the
 // vault.
 Admission Admit(const identity::Record& record, std::span<const Refusal> warnings, const Comparison& found,
                 RecordFacts facts, const RowPolicy& policy);
@@ -160,7 +167,7 @@ void AdmitRenewal(const StoredVersion& old, HeldRecord& next);
 // revokes or republishes the record passes the resulting state (valid or revoked) as `afterwards`.
 Causes AdmitLifting(const StoredVersion& one, const Causes& lifted, StatusDecisions& statuses,
                     std::optional<Standing> afterwards = {});
-// Adds to `intent` the objections that the requesting clerk overrides, so that the approver sees them.
+// Adds to `intent` the objections and doubts that the requesting clerk overrides, so that the approver sees them.
 void ShowOverrides(const Admission& admission, Intent& intent);
 // Returns the case for a row that waits for a clerk. `row` has the values after merging with the stored record. The case
 // is dismissed, and must not be opened, if a clerk has answered already.

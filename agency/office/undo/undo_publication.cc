@@ -11,7 +11,7 @@
 #include "office/admission/known.h"
 #include "office/admission/survivor_cases.h"
 #include "office/publish/kept_values.h"
-#include "office/publish/survey.h"
+#include "office/publish/survey_published.h"
 #include "office/publish/table_intent.h"
 #include "office/rules/admit.h"
 #include "office/vault/approvals/approval_use.h"
@@ -190,13 +190,18 @@ absl::Status Undoing::ReadEarlier(const PublishOptions& table) {
     }
     for (const Candidate& one : all) {
       ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault_).HistoryOf(one.stored.version.id));
-      HeldRecord earlier{.number = row.key, .record = *row.record, .written = row.written};
-      if (DecideUndo(publication_.number, one.stored, history, &earlier).next)
-        earlier_.emplace(history.at(0).version, std::move(earlier));
+      const std::optional<ImportedRow>& whole = row.by_answers.with_all_cells;
+      for (const ImportedRow* const reading :
+           {static_cast<const ImportedRow*>(&row), whole ? &*whole : nullptr}) {
+        if (reading == nullptr) continue;
+        HeldRecord earlier{.number = row.key, .record = *reading->record, .written = row.written};
+        if (DecideUndo(publication_.number, one.stored, history, &earlier).next)
+          earlier_.emplace(history.at(0).version, std::move(earlier));
+      }
     }
     return "";
   };
-  ASSIGN_OR_RETURN(const Survey survey, SurveyFile(table.file, mapping, take));
+  ASSIGN_OR_RETURN(const Survey survey, SurveyPublished(vault_, table.file, mapping, take));
   if (survey.good > 0 || survey.refusals.empty()) return absl::OkStatus();
   return absl::InvalidArgumentError(
       fmt::format("the earlier table does not fit this mapping: {}", survey.refusals[0].Text()));

@@ -153,7 +153,8 @@ absl::Status Waiting::NoteTable(const std::string& name, const std::string& mapp
     if (!more) break;
     RETURN_IF_ERROR(records->Next(read).status());
     std::string line = SpreadsheetLine(cells.fields, table->delimiter());
-    const bool waits = !cells.fields.empty() && cells.fields.front() == RowSentence(kNeedsDecision);
+    const bool waits = !cells.fields.empty() && (cells.fields.front() == RowSentence(kNeedsDecision) ||
+                                                 cells.fields.front().ends_with(kWaitsForAnswer));
     if (!cells.fields.empty()) cells.fields.front().clear();  // the reasons name lines, which change
     rows.push_back({SpreadsheetLine(cells.fields, ','), read.key, std::move(line), waits});
   }

@@ -176,7 +176,7 @@ void ColumnWatch::See(const TableRow& row, uint64_t place, bool is_new) {
     if (text.index != SIZE_MAX) ++column.sample.values[text.index].second;
     if (text.is_explained) continue;
     if (change.first_line == 0) change.first_line = row.line;
-    if (is_new && mapping_.lists_columns) change.new_rows.emplace_back(place, row.line);
+    if (is_new) change.new_rows.emplace_back(place, row.line);
   }
   ++rows_;
 }

@@ -243,7 +243,8 @@ std::optional<std::string> EvidentAnswer(const Proposal& proposal, const Questio
     case Question::Kind::kJoin:
       return answer_if(question.Offers("all"), "all");
     case Question::Kind::kNone:
-      return answer_if(question.answer == "yes" && IsProgramsNone(question.text), "yes");
+      return answer_if(question.answer == "yes" ? IsProgramsNone(question.text) : question.is_left_to_doubt,
+                       question.answer);
     case Question::Kind::kAttribute:
       return answer_if(question.Offers("none") && LacksGivenNames(proposal, question), "none");
     case Question::Kind::kValue:

@@ -133,6 +133,10 @@ std::string SourceLines(const Proposal& proposal) {
   if (!proposal.former_sources.empty())
     text += fmt::format("former_source = {}\n", TomlList(proposal.former_sources));
   if (proposal.change_limit) text += fmt::format("change_limit = {}\n", *proposal.change_limit);
+  for (const auto& [reason, column, answer] : proposal.doubt_answers)
+    text +=
+        fmt::format("doubts.{}{} = \"{}\"\n", identity::ReasonName(reason),
+                    column ? "." + TomlString(*column) : "", kDoubtAnswerNames[static_cast<size_t>(answer)]);
   if (proposal.only_statuses && !proposal.statuses.empty()) text += "only_statuses = true\n";
   return text;
 }

@@ -11,6 +11,7 @@
 #include "identity/canonical/name_titles.h"
 #include "identity/canonical/unicode.h"
 #include "tables/proposal/proposal_steps.h"
+#include "tables/table_warnings.h"
 #include "tables/text/vocabulary.h"
 
 namespace symbolon::office {
@@ -283,7 +284,7 @@ bool AreTwoSpellings(const ColumnFacts& one, const ColumnFacts& other, const Tab
   return IsFormerName(&one) != IsFormerName(&other) || Repeats(one, other, table, AreSpelledAlike);
 }
 
-// A mapping that has published titles keeps them until somebody answers, and its rows get a warning.
+// A mapping that has published titles keeps them until somebody answers, and its new rows wait meanwhile.
 absl::Status AskAboutTitles(const ProposalOptions& options, Proposal& proposal) {
   Question question{.kind = Question::Kind::kTitles, .id = "titles", .answer = "remove"};
   std::vector<ProposedField*> with_titles;
@@ -294,7 +295,9 @@ absl::Status AskAboutTitles(const ProposalOptions& options, Proposal& proposal) 
     for (const SampleColumn& column : proposal.table.columns) {
       if (std::ranges::count(field.columns, column.name) == 0) continue;
       const auto titled = std::ranges::find_if(column.values, [&](const auto& value) {
-        return identity::WithoutTitles(value.first, /*keeps_dit=*/true) != value.first;
+        // "(cancelled)" is no title, and has a doubt of its own.
+        return identity::WithoutTitles(value.first, /*keeps_dit=*/true) != value.first &&
+               !IsMarkedCell(value.first, /*is_number=*/false);
       });
       if (titled == column.values.end()) continue;
       if (identity::WithoutTitles(question.text).empty()) question.text = titled->first;

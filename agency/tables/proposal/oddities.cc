@@ -1,4 +1,4 @@
-// Questions about names that a mapping publishes with a warning, unless it settles them.
+// Questions about names that are doubts (tables/doubts.h), unless a mapping settles them.
 
 #include <absl/status/status.h>
 
@@ -16,6 +16,7 @@
 #include "tables/proposal/proposal_steps.h"
 #include "tables/proposal/question.h"
 #include "tables/proposal/table_sample.h"
+#include "tables/table_warnings.h"
 #include "tables/text/cell_guess.h"
 #include "tables/text/damaged_letters.h"
 #include "tables/text/odd_names.h"
@@ -23,7 +24,7 @@
 namespace symbolon::office {
 namespace {
 
-constexpr size_t kMostRelativesAsked = 5;  // in each column; the others get their warning
+constexpr size_t kMostRelativesAsked = 5;  // in each column; the others stay doubts
 
 // Returns the texts of the field's column that would be published.
 std::vector<std::string> NamesIn(const std::string& column, const ProposedField& field,
@@ -68,8 +69,8 @@ absl::Status AskAboutSigns(const ProposalOptions& options, Proposal& proposal) {
     for (const std::string& column : field.columns) {
       const std::vector<std::string> names = NamesIn(column, field, proposal);
       const auto odd = std::ranges::find_if(names, [&](const std::string& name) {
-        // The "?" of a lost letter has a warning of its own.
-        return !HasDamagedLetters(name) &&
+        // The "?" of a lost letter and "[cancelled]" have doubts of their own.
+        return !HasDamagedLetters(name) && !IsMarkedCell(name, /*is_number=*/false) &&
                HasSignOfNoName(field.remove_titles == true ? identity::WithoutTitles(name) : ByteView(name));
       });
       if (odd == names.end()) continue;

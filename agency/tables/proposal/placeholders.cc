@@ -6,6 +6,7 @@
 #include "tables/proposal/proposal_steps.h"
 #include "tables/spoilt_cell.h"
 #include "tables/text/written_date.h"
+#include "tables/value_doubts.h"
 
 namespace symbolon::office {
 namespace {
@@ -40,6 +41,13 @@ Question NoneQuestion(const std::string& column, const std::string& text, bool g
           .text = text,
           .choices = {{"yes"}, {"no"}},
           .answer = guess ? "yes" : "no"};
+}
+
+// Whether the text, if it is published, holds its row as a word for "none". A doubt sees a name only after its parts are joined.
+bool IsDoubtedAsNone(const std::string& text, const ProposedField& field) {
+  const bool is_name = field.slot->type == identity::ValueType::kName;
+  return (is_name || field.slot->type == identity::ValueType::kText) && field.columns.size() == 1 &&
+         DoubtOfWords(text, is_name) == identity::RejectCode::kLooksLikeNone;
 }
 
 // The first and last days of a program's calendar are in nobody's life.
@@ -77,6 +85,7 @@ absl::Status AskAboutStandInDates(const ProposalOptions& options, ProposedField&
         may_be_no_end || (date.ok() ? IsStandInDate(*date) && asked.insert(*date).second : IsEndOfTime(text));
     if (!is_stand_in || WasSaidToBeNone(field, text, proposal)) continue;
     Question question = NoneQuestion(column->name, text, false);
+    question.is_left_to_doubt = date.ok() && IsStandInDate(*date);
     RETURN_IF_ERROR(question.Take(options.answers));
     if (question.answer == "yes") field.placeholders.push_back(text);
     proposal.Ask(std::move(question), field);
@@ -149,6 +158,7 @@ absl::Status AskAboutSharedValues(const ProposalOptions& options, ProposedField&
   }
   for (const auto& [text, guess] : guesses) {
     Question question = NoneQuestion(column->name, text, guess);
+    question.is_left_to_doubt = !guess && IsDoubtedAsNone(text, field);
     if (WasSaidToBeNone(field, text, proposal) ||
         std::ranges::count(proposal.questions, question.id, &Question::id) > 0)
       continue;
@@ -169,6 +179,7 @@ absl::StatusOr<std::vector<Question>> EmptyPlaceholders(const Answers& answers, 
       Question& question = questions.emplace_back(
           NoneQuestion(table.columns[i].name, text,
                        !IsWrittenAsName(text) && !IsAmongCountryCodes(text, table.columns[i])));
+      question.is_left_to_doubt = text == "NA" && question.answer == "no";
       RETURN_IF_ERROR(question.Take(answers));
       if (question.answer == "no") continue;
       for (std::vector<std::string>& row : table.rows) {
@@ -211,7 +222,9 @@ absl::Status AskAboutPlaceholders(const std::vector<Question>& questions, const 
     }
     if (asker == nullptr) continue;
     std::erase(proposal.placeholders, question.text);
-    proposal.Ask(question, *asker);
+    Question asked = question;
+    asked.is_left_to_doubt |= !is_none && IsDoubtedAsNone(question.text, *asker);
+    proposal.Ask(std::move(asked), *asker);
   }
   for (ProposedField& field : proposal.fields) {
     RETURN_IF_ERROR(AskAboutStandInDates(options, field, proposal));

@@ -280,6 +280,7 @@ void Proposal::TakeSourceOf(const Mapping& earlier) {
   source = earlier.source;
   former_sources = earlier.former_sources;
   change_limit = earlier.change_limit;
+  doubt_answers = earlier.doubt_answers;
   only_statuses = earlier.only_statuses;
 }
 

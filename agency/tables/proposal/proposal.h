@@ -53,6 +53,7 @@ struct Proposal {
   std::string source{};
   std::vector<std::string> former_sources{};
   std::optional<uint64_t> change_limit{};
+  std::vector<StatedAnswer> doubt_answers{};
   bool only_statuses = false;
   std::vector<std::string> placeholders;
   std::vector<ProposedField> fields;  // in slot order

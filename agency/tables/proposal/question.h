@@ -88,6 +88,8 @@ struct Question {
   bool open = true;      // true until the user answers
   // If true, the proposed mapping cannot be used to publish any record until the question is answered.
   bool is_required = false;
+  // If true, the guess leaves a doubt (tables/doubts.h), whose question shows the rows. So a person is asked only that.
+  bool is_left_to_doubt = false;
 
   // Applies this question's answer from `answers`, if any. Fails with InvalidArgument if the answer is not a choice.
   absl::Status Take(const Answers& answers);

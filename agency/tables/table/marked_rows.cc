@@ -7,7 +7,7 @@ namespace symbolon::office {
 namespace {
 
 // These bound the memory. Further colours of a column count as one.
-constexpr size_t kMostColouredColumns = 100, kMostColours = 16, kMostLinesOfColour = 1000;
+constexpr size_t kMostColouredColumns = 100, kMostColours = 16, kMostLinesOfSheet = 1 << 20;
 
 }  // namespace
 
@@ -21,7 +21,11 @@ void MarkedRows::Count(const TableRow& row) {
     Colour& colour =
         column
             .colours[column.colours.size() < kMostColours || column.colours.contains(now) ? now : UINT32_MAX];
-    if (colour.cells++ < kMostLinesOfColour) colour.lines.push_back(row.line);
+    if (colour.cells++ == 0) colour.mark = static_cast<uint8_t>(column.colours.size());
+    if (row.line <= kMostLinesOfSheet) {
+      column.mark_of_line.resize(std::max(column.mark_of_line.size(), row.line + 1));
+      column.mark_of_line[row.line] = colour.mark;
+    }
     if (std::exchange(column.last, now) != now && column.cells > 0) {
       ++column.ended_bands;
       column.regular_bands += column.height == column.height_before;
@@ -53,8 +57,10 @@ std::set<uint64_t> MarkedRows::Lines() const {
   std::set<uint64_t> lines = noted_;
   for (const Column& column : columns_) {
     for (const auto& [number, colour] : column.colours) {
-      if (number != column.Ranked().front() && !stripes.contains(number))
-        lines.insert(colour.lines.begin(), colour.lines.end());
+      if (number == column.Ranked().front() || stripes.contains(number)) continue;
+      for (uint64_t line = 0; line < column.mark_of_line.size(); ++line) {
+        if (column.mark_of_line[line] == colour.mark) lines.insert(line);
+      }
     }
   }
   return lines;

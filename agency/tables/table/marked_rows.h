@@ -14,17 +14,18 @@ class MarkedRows {
  public:
   // Call it for each row below the header, in order.
   void Count(const TableRow& row);
-  // Returns the marked lines, at most the first 1,000 of each colour. Call it after the last row.
+  // Returns the marked lines. Call it after the last row.
   std::set<uint64_t> Lines() const;
 
  private:
   struct Colour {
     uint64_t cells = 0;
-    std::vector<uint64_t> lines{};
+    uint8_t mark = 0;  // It counts the colours of a column from 1.
   };
   // A band is a run of cells with one colour. A band is regular if it has as many rows as the previous band.
   struct Column {
     std::map<uint32_t, Colour> colours{};
+    std::vector<uint8_t> mark_of_line{};  // It is 0 for an empty cell.
     // The colour of the last non-empty cell.
     uint32_t last = 0;
     // `height` and `height_before` count the cells of the current band and of the previous band.

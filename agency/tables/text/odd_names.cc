@@ -9,6 +9,8 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <unordered_map>
+#include <unordered_set>
 #include <utility>
 #include <vector>
 
@@ -47,7 +49,8 @@ constexpr std::string_view kMoreWordsForUnknown =
     "ignoto,ignota,ignoti,sconosciuto,sconosciuta,неизвестен,неизвестна,неизвестны,неизвестно,неизвестный,"
     "неизвестная,"
     "не установлен,не установлена,не указан,не указана,нет "
-    "сведений,bilinmiyor,bilinmeyen,belirsiz,meçhul,अज्ञात,不详,不詳,不明,未知";
+    "сведений,нет данных,غير متوفر,غير متوفرة,nieznany,nieznana,nieznane,brak danych,"
+    "bilinmiyor,bilinmeyen,belirsiz,meçhul,अज्ञात,不详,不詳,不明,未知";
 
 // Any byte beyond ASCII counts, because it is a letter or an apostrophe far more often than not.
 bool BelongsToWord(char c) {
@@ -107,6 +110,11 @@ bool HasAny(std::u32string_view words, const std::vector<std::u32string>& phrase
       phrases, [&](const std::u32string& one) { return words.find(one) != std::u32string_view::npos; });
 }
 
+// The result includes the space before the word.
+std::u32string_view FirstWordOf(std::u32string_view words) {
+  return words.substr(0, words.find(U' ', 1));
+}
+
 class KinWords {
  public:
   KinWords() {
@@ -124,6 +132,16 @@ class KinWords {
       if (row.meaning != "none") continue;
       for (const std::string& phrase : row.words) unknown_.push_back(SoughtFor(phrase));
     }
+    for (const auto phrase : absl::StrSplit(std::string(kMoreWordsForUnknown), ',')) {
+      whole_.insert(PlainWords({phrase.data(), phrase.size()}));
+      whole_in_ascii_.insert(absl::AsciiStrToUpper(phrase));
+    }
+    // Short words for "none", such as Na and Nil, are also names.
+    constexpr size_t kShortestWord = sizeof " IGNOTO " - 1;
+    for (const std::u32string& phrase : unknown_) {
+      if (phrase.size() >= kShortestWord || phrase == U" UNK ")
+        unknown_by_first_word_.emplace(FirstWordOf(phrase), phrase);
+    }
   }
 
   // Both take the result of PlainWords().
@@ -138,11 +156,34 @@ class KinWords {
     return false;
   }
   bool HasUnknown(std::u32string_view words) const { return HasAny(words, unknown_); }
+  // The second lookup spares most names their PlainWords().
+  bool IsUnknown(std::string_view text) const {
+    if (!std::ranges::all_of(text, absl::ascii_isascii)) return whole_.contains(PlainWords(text));
+    return whole_in_ascii_.contains(absl::AsciiStrToUpper(std::string(text)));
+  }
+  // It is fast enough for every name, and finds only the phrases that are no names themselves.
+  bool HasPlainUnknown(std::u32string_view words) const {
+    for (; words.size() > 1; words.remove_prefix(FirstWordOf(words).size())) {
+      const auto [first, end] = unknown_by_first_word_.equal_range(FirstWordOf(words));
+      if (std::any_of(first, end, [&](const auto& one) { return words.starts_with(one.second); }))
+        return true;
+    }
+    return false;
+  }
 
  private:
   std::set<std::u32string, std::less<>> relatives_;
   std::vector<std::u32string> relatives_without_spaces_, unknown_;
+  std::unordered_set<std::u32string> whole_;
+  std::unordered_set<std::string> whole_in_ascii_;
+  std::unordered_multimap<std::u32string_view, std::u32string_view>
+      unknown_by_first_word_;  // views of `unknown_`
 };
+
+const KinWords& KnownKinWords() {
+  static const KinWords known;
+  return known;
+}
 
 }  // namespace
 
@@ -157,9 +198,20 @@ bool HasSignOfNoName(std::string_view text) {
 
 bool SaysUnknownRelative(std::string_view text) {
   if (std::ranges::all_of(text, absl::ascii_isalpha)) return false;  // It is a single word.
-  static const KinWords known;
   const std::u32string words = PlainWords(text);
-  return known.HasRelative(words) && known.HasUnknown(words);
+  return KnownKinWords().HasRelative(words) && KnownKinWords().HasUnknown(words);
+}
+
+bool IsWordForUnknown(std::string_view text) {
+  return KnownKinWords().IsUnknown(text);
+}
+
+bool IsHalfUnknown(std::string_view text) {
+  if (!text.contains(' ')) return false;
+  // Within a name, "s/o" is a part of it in Singapore and Malaysia.
+  const std::string start = absl::AsciiStrToLower(std::string(text.substr(0, sizeof "d/o")));
+  return start == "d/o " || start == "s/o " || start == "w/o " ||
+         KnownKinWords().HasPlainUnknown(PlainWords(text));
 }
 
 }  // namespace symbolon::office

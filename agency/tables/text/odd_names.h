@@ -1,5 +1,5 @@
 #pragma once
-// Finds cells that stand in the place of a name, but are none as they are written. Both tests are heuristics, for warnings
+// Finds cells that stand in the place of a name, but are none as they are written. The tests are heuristics, for warnings
 // and questions. They take well-formed UTF-8 in NFC, and are pure and thread-safe.
 
 #include <string_view>
@@ -13,5 +13,11 @@ bool HasSignOfNoName(std::string_view text);
 
 // Whether the text has a word for a relative and one for "unknown", as "Père inconnu" and "父不详" do.
 bool SaysUnknownRelative(std::string_view text);
+
+// Whether the whole text means "unknown", in any language of the vocabulary and a few more.
+bool IsWordForUnknown(std::string_view text);
+
+// Whether one of several words means "unknown", as in "Mary UNKNOWN", or the text only names a relative, as "D/o Mohan" does.
+bool IsHalfUnknown(std::string_view text);
 
 }  // namespace symbolon::office

@@ -140,6 +140,16 @@ constexpr std::array kReasons = std::to_array<Reason>({
      "the mapping again."},
     {RejectCode::kOtherCentury, "other_century",
      "Borders read the expiry date in this machine-readable zone as a day of another century."},
+    {RejectCode::kHalfUnknown, "half_unknown",
+     "A part of this name only says that it is not known, as in Mary UNKNOWN, or only a relative is named, "
+     "as in D/o Mohan."},
+    {RejectCode::kCountryOrNone, "country_or_none",
+     "NA is the code of Namibia, but it may also mean \"not available\"."},
+    {RejectCode::kDetailsWithdrawn, "details_withdrawn",
+     "This column says that a person's details are not available, but the row still has them."},
+    {RejectCode::kVanishedStatus, "vanished_status",
+     "The last table had a status in this column. This one lacks it, so cancelled rows would count as valid. "
+     "Export it again."},
     {RejectCode::kBadQuoting, "bad_quoting",
      "A quotation mark is missing or not doubled. Save the table again from the spreadsheet program."},
     {RejectCode::kPartialInCalendar, "partial_in_calendar",
@@ -157,11 +167,8 @@ constexpr std::array kReasons = std::to_array<Reason>({
      "Some letters seem to be lost or misread, as in Nguy?n or PeÃ±a. Compare them with the register, and "
      "check the encoding."},
     {RejectCode::kStandInDate, "stand_in_date",
-     "Programs write such a date, as 1 January 1900, when there is none. If so, empty the cell or say that "
-     "it means \"none\"."},
-    {RejectCode::kLooksLikeNone, "looks_like_none",
-     "This text may mean \"none\", as NULL does, but it will be published. If it means none, empty the cell "
-     "or say so."},
+     "Programs write such a date, as 1 January 1900, when there is none."},
+    {RejectCode::kLooksLikeNone, "looks_like_none", "This text may mean \"none\", as NULL does."},
     {RejectCode::kZeroForSex, "zero_for_sex",
      "0 is read as \"not known\" (ISO/IEC 5218). If your register means a sex by it, say which."},
     {RejectCode::kNameNotInMrz, "name_not_in_mrz",
@@ -192,10 +199,9 @@ constexpr std::array kReasons = std::to_array<Reason>({
      "The cell has a formula, and its result was not saved. Open the workbook in a spreadsheet program, "
      "compute it, and save it again."},
     {RejectCode::kSumRow, "sum_row", "This row is a sum, not a record. Delete it."},
-    {RejectCode::kHiddenRow, "hidden_row",
-     "This row is hidden in the workbook, but it will be published. If it does not count, delete it."},
+    {RejectCode::kHiddenRow, "hidden_row", "This row is hidden in the workbook, so it may not count."},
     {RejectCode::kStruckRow, "struck_row",
-     "Text in this row is struck through, but it will be published. If it does not count, delete it."},
+     "Text in this row is struck through, so the entry may be cancelled."},
     {RejectCode::kMergedCells, "merged_cells",
      "Cells are merged, and only the first of them gets the value. Unmerge them, and fill in each."},
     {RejectCode::kCutLine, "cut_line",
@@ -228,8 +234,7 @@ constexpr std::array kReasons = std::to_array<Reason>({
      "say that the "
      "status means \"revoked\"."},
     {RejectCode::kMarkedRow, "marked_row",
-     "A word, a colour or a note marks this row, but it will be published. If it does not count, delete "
-     "it, or give it a status."},
+     "A word, a colour or a note marks this row, so the entry may be cancelled."},
     {RejectCode::kOtherSheet, "other_sheet",
      "This sheet is not read. If it has no records, name the one that has them in the mapping."},
     {RejectCode::kStatusNotApplied, "status_not_applied",
@@ -267,6 +272,11 @@ const Reason& Find(RejectCode code) {
 
 std::string_view ReasonName(RejectCode code) {
   return Find(code).name;
+}
+
+std::optional<RejectCode> ReasonNamed(std::string_view name) {
+  const auto* const found = std::ranges::find(kReasons, name, &Reason::name);
+  return found == kReasons.end() ? std::nullopt : std::optional(found->code);
 }
 
 std::string_view ReasonSentence(RejectCode code) {

@@ -2,6 +2,7 @@
 // Why a value, a row or a file was refused. Reports and answers contain the code, but never the value.
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 #include <utility>
 #include <variant>
@@ -97,12 +98,16 @@ enum class RejectCode : uint8_t {
   kStatusNotApplied,  // of a refused row
   kDescribingRow,     // It stands below the header, and only describes the columns.
   kTitleInName,
-  kSignInName,    // The name has a sign such as * or /.
-  kSurnameCut,    // An older mapping has removed "dit Lacombe" as a remark.
-  kGuessedDate,   // Only its cells suggest that the column has the date of registration.
-  kLegacyFont,    // The font draws other letters than the cell has.
-  kNotForeseen,   // The row states something that the mapping does not expect.
-  kOtherCentury,  // Verifiers read the zone's expiry date in another century.
+  kSignInName,        // The name has a sign such as * or /.
+  kSurnameCut,        // An older mapping has removed "dit Lacombe" as a remark.
+  kGuessedDate,       // Only its cells suggest that the column has the date of registration.
+  kLegacyFont,        // The font draws other letters than the cell has.
+  kNotForeseen,       // The row states something that the mapping does not expect.
+  kOtherCentury,      // Verifiers read the zone's expiry date in another century.
+  kHalfUnknown,       // A part of the name only says that it is not known, as in "Mary UNKNOWN".
+  kCountryOrNone,     // "NA" is Namibia, or "not available".
+  kDetailsWithdrawn,  // Another column says that this person's details are not available.
+  kVanishedStatus,    // The register's last table had a column of statuses.
   // A whole file.
   kNoHeader,  // none of the first lines has a column of the mapping
   kMissingColumn,
@@ -124,6 +129,8 @@ enum class RejectCode : uint8_t {
 
 // "bad_date" for kBadDate.
 std::string_view ReasonName(RejectCode code);
+// Returns the code with this ReasonName.
+std::optional<RejectCode> ReasonNamed(std::string_view name);
 // What is wrong and what helps, for the person who has the file.
 std::string_view ReasonSentence(RejectCode code);
 // Whether no row of a file with this problem may be published, not even those that seem good.

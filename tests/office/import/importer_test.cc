@@ -202,7 +202,10 @@ TEST(Importer, WrongDataThatLooksGoodIsFound) {
                                           "6 family spreadsheet_error", "6 born spreadsheet_error",
                                           "6 no bad_number", "7 registered before_birth"));
   ASSERT_EQ(read.rows.size(), 8u);
-  EXPECT_THAT(read.rows[7].warnings, ElementsAre(Refusal{10, "family", identity::RejectCode::kWholeName}));
+  Refusal whole_name{10, "family", identity::RejectCode::kWholeName};
+  for (const char* const name : {"family_name", "family_name_latin"})
+    whole_name.slots.set(identity::FindSlot(*read.rows[7].record.value().type, name)->number);
+  EXPECT_THAT(read.rows[7].warnings, ElementsAre(whole_name));
 
   std::string joined = kMapping;
   joined.replace(joined.find("column = \"no\""), 13, "columns = [\"no\", \"estimated\"]");

@@ -27,6 +27,7 @@
 #include "office/vault/search/people_index.h"
 #include "office/vault/sources/row_sources.h"
 #include "office/vault/tasks/refusal_store.h"
+#include "tables/value_doubts.h"
 
 namespace symbolon::office {
 namespace {
@@ -81,7 +82,7 @@ absl::Status DecodeCase(ByteView plain, Case& one) {
   if (!in.ok() || in.remaining() == 0) return in.ExpectEnd();
   ASSIGN_OR_RETURN(HeldRecord row, DecodeHeldRecord(in.Vec32("row", 0, plain.size())));
   DecodeRowNotes(row.secret, one);
-  one.objections = DecodeObjections(one.evidence);
+  if (one.state != Case::kExample) one.objections = DecodeObjections(one.evidence);
   row.written = in.Vec32("number", 0, plain.size());
   row.office = one.office;
   one.keep_years = in.U64("years");
@@ -118,6 +119,16 @@ absl::StatusOr<bool> IsAboveSuspicion(VaultWithSearch& vault, RecordId id) {
   if (is_in_force || version.standing != Standing::kValid) return is_in_force;
   ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault, id));
   return !suspension.causes.empty() && std::ranges::all_of(suspension.causes, &Cause::is_provisional);
+}
+
+bool StillHasDoubts(const HeldRecord& held, const Objections& doubts) {
+  const std::vector<identity::Finding> now = DoubtsOfValues(held.record, held.AsRegistered());
+  return std::ranges::all_of(doubts, [&](const Objection& doubt) {
+    return std::ranges::any_of(now, [&](const identity::Finding& one) {
+      return RepeatsObjection(
+          Objection::OfDoubt(std::string(one.slot->name), identity::ReasonName(one.reason)), doubt);
+    });
+  });
 }
 
 absl::StatusOr<bool> HasInheritedCause(VaultWithSearch& vault, const Case& one) {
@@ -208,6 +219,7 @@ absl::StatusOr<std::optional<Case>> Cases::Example(uint64_t id) {
   const absl::StatusOr<Case> one = Read(id);
   if (absl::IsNotFound(one.status())) return std::nullopt;
   RETURN_IF_ERROR(one.status());
+  if (one->record == kNoRecord) return *one;
   ASSIGN_OR_RETURN(const RecordId newest, vault_.records().NewestVersionOf(one->record));
   return newest == one->record ? std::optional(*one) : std::nullopt;
 }
@@ -324,6 +336,10 @@ absl::StatusOr<bool> Cases::WaitsForActor(Case& one) {
     return held->standing == Standing::kValid && suspension.causes.contains(Cause::OfTable(one.source));
   }
   if (one.reason == kCaseUnsealed) return held->is_restricted;
+  if (one.reason == "doubtful_value") {
+    one.objections = DecodeObjections(one.evidence);
+    if (!StillHasDoubts(*held, one.objections)) return false;
+  }
   if (one.reason == kCaseDuplicateEnded && one.evidence == kDuplicateIsValid)
     return held->standing == Standing::kValid ? HasInheritedCause(vault_, one) : false;
   if ((one.reason == kCaseFraudulentBirth || one.reason == kCaseHolderDied ||
@@ -488,7 +504,8 @@ absl::Status Cases::TakeOver(VaultWithSearch& source, const MergedVault& merged)
     if (absl::IsNotFound(one.status())) continue;
     RETURN_IF_ERROR(one.status());
     // TakeOverRunMemories opens these anew.
-    if (one->reason == kCasePastLimit || one->reason == kCaseReplacedDocuments) continue;
+    if (one->reason == kCasePastLimit || one->reason == kCaseReplacedDocuments || one->reason == kCaseDoubt)
+      continue;
     for (RecordId* const record : {&one->record, &one->against}) {
       if (*record != kNoRecord) *record += merged.offset;
     }

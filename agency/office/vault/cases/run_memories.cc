@@ -29,6 +29,7 @@ std::set<uint64_t> ExamplesIn(const RunMemory& memory) {
   for (const RowChange& one : memory.held) {
     if (one.example != 0) ids.insert(one.example);
   }
+  for (const OpenDoubt& doubt : memory.doubts) ids.insert(doubt.examples.begin(), doubt.examples.end());
   return ids;
 }
 
@@ -50,6 +51,32 @@ void TidyHeldRows(RunMemory& memory) {
     if (one.state != RowChange::kWaiting) one.example = 0;
   }
   memory.is_overdue &= !memory.held.empty();
+}
+
+// A clerk may have answered while a table was being read.
+void TidyDoubts(RunMemory& memory) {
+  for (OpenDoubt& doubt : memory.doubts) {
+    std::erase_if(doubt.rows, [&](const OpenDoubt::Row& row) {
+      return memory.doubt_answers.contains(row.of_real) || memory.doubt_answers.contains(row.of_text);
+    });
+    std::ranges::sort(doubt.rows);
+    doubt.rows.erase(std::ranges::unique(doubt.rows).begin(), doubt.rows.end());
+    std::erase_if(doubt.tables, [&](const auto& one) {
+      return std::ranges::count(doubt.rows, one.first, &OpenDoubt::Row::table) == 0;
+    });
+  }
+  std::erase_if(memory.doubts, [](const OpenDoubt& doubt) { return doubt.rows.empty(); });
+}
+
+// Other rows make it another case, so that no late answer covers what its case has not counted.
+Case CaseOfDoubt(VaultWithSearch& vault, const identity::RecordType& type, const std::string& source,
+                 const OpenDoubt& doubt) {
+  Writer rows;
+  for (const OpenDoubt::Row& row : doubt.rows) rows.U64(row.number).U64(row.of_real).U64(row.of_text);
+  return {.reason = kCaseDoubt,
+          .evidence = fmt::format("{} {:016x}", type.name, vault.key().NumberHash(rows.bytes())),
+          .origin = doubt.table.name,
+          .source = source};
 }
 
 Bytes RowsInQuestion(const RunMemory& memory) {
@@ -83,6 +110,12 @@ void AddRunMemory(RunMemory more, RunMemory& memory) {
   memory.kept_values.merge(more.kept_values);
   memory.last_listed_ms.merge(more.last_listed_ms);
   memory.replaced.merge(more.replaced);
+  memory.doubt_answers.merge(more.doubt_answers);
+  for (OpenDoubt& doubt : more.doubts) {
+    OpenDoubt& same = memory.DoubtLike(doubt);
+    same.rows.insert(same.rows.end(), doubt.rows.begin(), doubt.rows.end());
+    same.tables.merge(doubt.tables);
+  }
 }
 
 absl::Status AddToSource(RunMemories memories, const std::string& source, const RunMemory& more) {
@@ -113,16 +146,33 @@ absl::StatusOr<RunMemory> RunMemories::Of(const std::string& source) {
   return memory;
 }
 
+absl::Status RunMemories::Supersede(uint64_t id) {
+  RETURN_IF_ERROR(Cases(vault_).Remove(id));
+  return vault_.log().Append({Act::kSettle, {}, fmt::format("case {}: superseded", id)}).status();
+}
+
+absl::Status RunMemories::UpdateCasesOfDoubts(const RunMemory& before, const RunMemory& now) {
+  if (before.doubts == now.doubts) return absl::OkStatus();
+  std::set<std::string> open;
+  for (const OpenDoubt& doubt : now.doubts) {
+    const Case question = CaseOfDoubt(vault_, type_, now.source, doubt);
+    open.insert(question.evidence);
+    RETURN_IF_ERROR(Cases(vault_).Open(question));
+  }
+  for (const OpenDoubt& doubt : before.doubts) {
+    ASSIGN_OR_RETURN(const std::optional<Case> former,
+                     Cases(vault_).FindEqual(CaseOfDoubt(vault_, type_, before.source, doubt)));
+    if (former && !open.contains(former->evidence)) RETURN_IF_ERROR(Supersede(former->id));
+  }
+  return absl::OkStatus();
+}
+
 absl::StatusOr<uint64_t> RunMemories::UpdateCase(Case question, const Bytes& before, const Bytes& now) {
   Cases cases(vault_);
   ASSIGN_OR_RETURN(const uint64_t open,
                    before.empty() ? 0 : cases.QuestionOfSource(question, type_, office_));
   if (open != 0 && now == before) return open;
-  if (open != 0) {
-    RETURN_IF_ERROR(cases.Remove(open));
-    RETURN_IF_ERROR(
-        vault_.log().Append({Act::kSettle, {}, fmt::format("case {}: superseded", open)}).status());
-  }
+  if (open != 0) RETURN_IF_ERROR(Supersede(open));
   if (now.empty()) return 0;
   question.evidence = fmt::format("{} {:016x}", type_.name, vault_.key().NumberHash(now));
   RETURN_IF_ERROR(cases.Withdraw(question));  // An earlier release may have dismissed it.
@@ -140,6 +190,7 @@ absl::StatusOr<uint64_t> RunMemories::Change(const std::string& source,
   RunMemory memory = before;
   RETURN_IF_ERROR(edit(memory));
   TidyHeldRows(memory);
+  TidyDoubts(memory);
   const std::set<uint64_t> examples = ExamplesIn(memory);
   for (const uint64_t id : ExamplesIn(before)) {
     if (!examples.contains(id)) RETURN_IF_ERROR(Cases(vault_).Remove(id));
@@ -154,6 +205,7 @@ absl::StatusOr<uint64_t> RunMemories::Change(const std::string& source,
   RETURN_IF_ERROR(UpdateCase({.reason = kCaseReplacedDocuments, .origin = source, .source = source},
                              ReplacedDocuments(before), ReplacedDocuments(memory))
                       .status());
+  RETURN_IF_ERROR(UpdateCasesOfDoubts(before, memory));
   RETURN_IF_ERROR(transaction.Commit());
   return id;
 }
@@ -182,6 +234,15 @@ absl::StatusOr<const identity::RecordType*> TypeOfQuestion(const Case& question)
   return type;
 }
 
+absl::StatusOr<const OpenDoubt*> DoubtOfQuestion(VaultWithSearch& vault, const RunMemory& memory,
+                                                 const Case& question) {
+  ASSIGN_OR_RETURN(const identity::RecordType* const type, TypeOfQuestion(question));
+  for (const OpenDoubt& doubt : memory.doubts) {
+    if (CaseOfDoubt(vault, *type, memory.source, doubt).evidence == question.evidence) return &doubt;
+  }
+  return NoOpenCase(question.id);
+}
+
 absl::Status ForEachRunMemory(
     VaultWithSearch& vault,
     const std::function<absl::Status(const identity::RecordType&, OfficeId, RunMemory)>& take) {
@@ -198,7 +259,9 @@ absl::Status ForEachRunMemory(
 
 absl::Status WithdrawConfirmations(VaultWithSearch& vault) {
   const auto withdraw = [](RunMemory& memory) {
-    for (RowChange& one : memory.held) one.state = RowChange::kWaiting;
+    for (RowChange& one : memory.held) {
+      if (one.state == RowChange::kConfirmed) one.state = RowChange::kWaiting;
+    }
     return absl::OkStatus();
   };
   return ForEachRunMemory(vault,

@@ -1,6 +1,6 @@
 #pragma once
-// Stores the RunMemory of each source. It keeps exactly one case `past_limit` open for a source with held rows, and one case
-// `replaced_documents` for one that has published renewals.
+// Stores the RunMemory of each source. It keeps exactly one case `past_limit` open for a source with held rows, one case `doubt`
+// for each of its open doubts, and one case `replaced_documents` for one that has published renewals.
 
 #include <functional>
 
@@ -32,6 +32,9 @@ class RunMemories {
   // empty if there are none. Returns the id of the open case, or 0.
   absl::StatusOr<uint64_t> UpdateCase(Case question, const Bytes& before, const Bytes& now);
 
+  absl::Status UpdateCasesOfDoubts(const RunMemory& before, const RunMemory& now);
+  absl::Status Supersede(uint64_t id);
+
   VaultWithSearch& vault_;
   const identity::RecordType& type_;
   OfficeId office_;
@@ -40,6 +43,10 @@ class RunMemories {
 // Returns the memory behind one of those cases, and the record type that it is about.
 absl::StatusOr<RunMemory> MemoryOfQuestion(VaultWithSearch& vault, const Case& question);
 absl::StatusOr<const identity::RecordType*> TypeOfQuestion(const Case& question);
+
+// Returns the doubt in `memory` that a case `doubt` asks about, or NotFound (`waits_no_more`).
+absl::StatusOr<const OpenDoubt*> DoubtOfQuestion(VaultWithSearch& vault, const RunMemory& memory,
+                                                 const Case& question);
 
 // Calls `take` with the memory of each source of all offices.
 absl::Status ForEachRunMemory(

@@ -42,6 +42,33 @@ RowChange ReadHeldRow(Reader& in) {
   return one;
 }
 
+void WriteOpenDoubt(Writer& out, const OpenDoubt& doubt) {
+  out.Vec32(doubt.column).Vec32(identity::ReasonName(doubt.reason)).U8(doubt.may_be_none ? 1 : 0);
+  out.Vec32(doubt.table.name).U64(doubt.table.time_ms);
+  WriteEach(out, doubt.rows, [&](const OpenDoubt::Row& row) {
+    out.U64(row.number).U64(row.of_real).U64(row.of_text).U32(row.table);
+  });
+  WriteEach(out, doubt.tables,
+            [&](const auto& one) { out.U32(one.first).Vec32(one.second.name).U64(one.second.time_ms); });
+  WriteEach(out, doubt.examples, [&](uint64_t id) { out.U64(id); });
+}
+
+OpenDoubt ReadOpenDoubt(Reader& in) {
+  const auto read_text = [&] { return std::string(in.Vec32("text", 0, in.remaining())); };
+  OpenDoubt doubt{.column = read_text(),
+                  .reason = identity::ReasonNamed(read_text()).value_or(identity::RejectCode::kMarkedRow),
+                  .may_be_none = in.U8("flag") != 0,
+                  .table = {read_text(), in.U64("time")}};
+  ReadEach(in, [&] {
+    doubt.rows.push_back({in.U64("number"), in.U64("mark"), in.U64("mark"), in.U32("table")});
+  });
+  ReadEach(in, [&] {
+    doubt.tables.insert(std::pair{in.U32("table"), DatedTable{read_text(), in.U64("time")}});
+  });
+  ReadEach(in, [&] { doubt.examples.push_back(in.U64("example")); });
+  return doubt;
+}
+
 }  // namespace
 
 Bytes EncodeRunMemory(const RunMemory& memory) {
@@ -64,6 +91,9 @@ Bytes EncodeRunMemory(const RunMemory& memory) {
   out.U8(memory.is_overdue ? 1 : 0).U64(memory.parts_days);
   WriteEach(out, memory.last_listed_ms, [&](const auto& one) { out.U64(one.first).U64(one.second); });
   WriteEach(out, memory.replaced, [&](RecordId id) { out.U64(id.value()); });
+  WriteEach(out, memory.doubts, [&](const OpenDoubt& one) { WriteOpenDoubt(out, one); });
+  WriteEach(out, memory.doubt_answers,
+            [&](const auto& one) { out.U64(one.first).U8(static_cast<uint8_t>(one.second)); });
   return out.Take();
 }
 
@@ -88,6 +118,11 @@ absl::StatusOr<RunMemory> DecodeRunMemory(ByteView stored) {
   memory.parts_days = in.U64("days");
   ReadEach(in, [&] { memory.last_listed_ms.insert(std::pair{in.U64("number"), in.U64("time")}); });
   ReadEach(in, [&] { memory.replaced.insert(RecordId(in.U64("record"))); });
+  ReadEach(in, [&] { memory.doubts.push_back(ReadOpenDoubt(in)); });
+  ReadEach(in, [&] {
+    memory.doubt_answers.insert(memory.doubt_answers.end(),
+                                std::pair{in.U64("mark"), static_cast<DoubtAnswer>(in.U8("answer"))});
+  });
   RETURN_IF_ERROR(in.ExpectEnd());
   return memory;
 }

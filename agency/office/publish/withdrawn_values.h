@@ -7,6 +7,7 @@
 namespace symbolon::office {
 
 // Returns the objections for that case, or none if the row needs no such case.
-Objections DoubtsAboutValues(const ImportedRow& row, const Comparison& found, const Admission& admission);
+Objections ObjectionsOfWithdrawnValues(const ImportedRow& row, const Comparison& found,
+                                       const Admission& admission);
 
 }  // namespace symbolon::office
