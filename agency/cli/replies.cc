@@ -95,7 +95,7 @@ void PrintLapsed(const Console& console, const std::vector<app::LapsedView>& lap
 }
 
 void PrintProblems(const Console& console, const std::vector<office::RecordProblem>& problems) {
-  for (const auto& [attribute, reason, sentence] : problems)
+  for (const auto& [attribute, reason, sentence, is_doubt] : problems)
     console.Doubtful(attribute.empty() ? sentence : fmt::format("{}: {}", attribute, sentence));
 }
 

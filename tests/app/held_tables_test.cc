@@ -302,6 +302,15 @@ TEST_F(HeldTables, ARenamedOfficeIsKeptWithoutBlockingOtherChanges) {
   EXPECT_EQ(Do(Night(Changed(rows, 1, {{"registration_office", "Tak"}}))).corrected, 1U);
 }
 
+// A suspended row ends its batch, so the next row is compared twice.
+TEST_F(HeldTables, ACorrectionWithAKeptValueVerifies) {
+  const Papers rows = Changed(Changed(register_, 8, {{"registration_office", "Tak"}}), 2);
+  Do(Night(rows, "s"));
+  Answer("keep-published", "registration_office");
+  EXPECT_EQ(Do(Night(rows, "s")).corrected, 2U);
+  EXPECT_EQ(Verify(CodeOf(register_[1])).exit_code(), kOk);
+}
+
 TEST_F(HeldTables, KeepingOneAttributeConfirmsNoOtherChange) {
   const Papers rows = Changed(Changed(register_, 8, {{"registration_office", "Tak"}}), 6);
   Do(Night(rows));
@@ -331,6 +340,25 @@ TEST_F(HeldTables, ConfirmingSuspensionsNeedsTheirApproval) {
   EXPECT_EQ(AsClerk("ana", confirm).status(), absl::OkStatus());
   EXPECT_TRUE(Do(night).ok);
   EXPECT_EQ(Statuses(register_), "ssssssss");
+}
+
+TEST_F(HeldTables, AnApprovalOutlastsTheRepetitionOfItsTable) {
+  DemandApproval("suspend");
+  const PublishTable night = Night(register_, "ssssssss");
+  const DecideCase confirm{Do(night).past_limit_case, "apply"};
+  Do(Job("Other", Changed(Part(0, 1), 1), "v", "keep_years = 100\n"));
+  EXPECT_EQ(ReasonOf(AsClerk("ana", confirm).status()), "approval_needed");
+  EXPECT_EQ(Do(Night(Changed(register_, 1), "ssssssss")).past_limit_case, confirm.id);
+  ASSERT_TRUE(AsClerk("ben", ApproveRequest{OnlyRequest().request, true}).ok());
+  EXPECT_EQ(AsClerk("ana", confirm).status(), absl::OkStatus());
+}
+
+TEST_F(HeldTables, AStrangersRowDoesNotReplaceTheHeldRowOfItsNumber) {
+  Do(Night(register_, "ssssssss"));
+  Paper stranger = Births(1)[0].With(
+      {{"birth_date", "1961-02-03"}, {"registration_number", register_[0].values.at("registration_number")}});
+  Do(Night({stranger}));
+  EXPECT_EQ(Waiting().suspensions, 8U);
 }
 
 TEST_F(HeldTables, TheSoundTableGoesThroughAfterAnUndoOfWrongNewRows) {

@@ -191,9 +191,9 @@ TEST_F(Visas, ItsCategoryIsSealedInAsciiAndShown) {
   EXPECT_EQ(SealOf(visa_).find("\"cat\""), std::string::npos);
 }
 
-TEST_F(Visas, AFormRefusesWhatNoPassportHasAndACorrectionWarnsOfIt) {
+TEST_F(Visas, AFormRefusesWhatNoPassportHasAndACorrectionDoubtsIt) {
   EXPECT_EQ(ReasonsOf(Do(Form(visa_.With({{"passport_state", "HKG"}}))).refusals), "not_in_passports");
-  EXPECT_EQ(ReasonsOf(Do(CorrectRecord{The(Add(visa_)), {"passport_number=64 № 2041778"}}).warnings.value()),
+  EXPECT_EQ(ReasonOf(Try(CorrectRecord{The(Add(visa_)), {"passport_number=64 № 2041778"}}).status()),
             "odd_passport_number");
 }
 

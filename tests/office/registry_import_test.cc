@@ -308,6 +308,8 @@ TEST_F(OpenCrvsEventTest, WrongSettingsAreRefusedWithTheirCause) {
       {"death.event = 'birth'", "of another type"},
       {"reinstate_actions = ['REVOKE_REGISTRATION']", "both suspend and reinstate"},
       {"ignore_actions = ['SEAL']", "another list of actions"},
+      {"accept_doubts = ['title_in_name', 'given_name:titles']", "given_name:titles, which is no REASON"},
+      {"accept_doubts = ['family_name:looks_like_none']", "a clerk must answer"},
       {"[countries]\nFAR = 'FAR'", "ISO 3166-1"}};
   for (const auto& [lines, cause] : cases) {
     const auto settings = SettingsWith(lines);

@@ -202,13 +202,13 @@ TEST_F(OfficeRules, ACorrectionObeysTheRulesForNewRecords) {
   EXPECT_EQ(Correcting(passport, "given_name=Patrick"), "warning name_not_in_mrz");
 }
 
-TEST_F(OfficeRules, ImpossibleEventsAreRefusedAndUnlikelyOnesGetAWarning) {
+TEST_F(OfficeRules, ImpossibleEventsAreRefusedAndUnlikelyOnesAreDoubts) {
   const auto death = [](const char* born, const char* died) {
     return GivenRecord{"death", Child("9", "Banda", {{"birth_date", born}, {"death_date", died}}).attributes};
   };
   Keep(Child("1", "Banda"));
   EXPECT_EQ(Outcome(death("2024-03-16", "2024-03-19")), "new");  // and not registered twice
-  EXPECT_EQ(Outcome(death("1861-03-15", "2024-03-19")), "new unlikely_age");
+  EXPECT_EQ(Outcome(death("1861-03-15", "2024-03-19")), "unlikely_age");
   EXPECT_EQ(Outcome(death("1950-03-14", "2024-09-28")), "after_registration");
   Keep(death("1950-03-14", "2024-09-28"));  // by a release
   EXPECT_EQ(Outcome(death("1950-03-14", "2024-09-28")), "known after_registration");
@@ -226,8 +226,8 @@ TEST_F(OfficeRules, ImpossibleEventsAreRefusedAndUnlikelyOnesGetAWarning) {
                         {"party_2_birth_date", born}}};
   };
   EXPECT_EQ(Outcome(marriage("1993-05-14", "2024-09-16")), "after_registration");
-  EXPECT_EQ(Outcome(marriage("2023-05-14", "2024-03-16")), "new unlikely_age");
-  EXPECT_EQ(Outcome(marriage("1990-03-15", "2024-03-16")), "new same_parties");
+  EXPECT_EQ(Outcome(marriage("2023-05-14", "2024-03-16")), "unlikely_age");
+  EXPECT_EQ(Outcome(marriage("1990-03-15", "2024-03-16")), "same_parties");
 }
 
 TEST_F(OfficeRules, AGivenNameDoesNotBecomeTheFamilyName) {

@@ -166,6 +166,16 @@ class ClerkCalls(notices_test.Offices):
         self.assertEqual(self.error('list-notices', after='7'), (400, 'INVALID_ARGUMENT'))
         self.assertEqual(self.call('show', attestationNumber=self.birth)['statusCode'], 'STATUS_VALID')
 
+    def test_a_call_accepts_a_doubt_by_name(self):
+        self.serve()
+        record = {'type': 'birth', 'attributes': {**ANH, 'registration_number': 'B2', 'registration_date': '2024-08-20', 'birth_place': 'NULL'}}
+        correction = {'attestationNumber': self.birth, 'attributes': {'birth_place': 'NULL'}}
+        for route, request, accepting in ('publish', {'record': record}, record), ('correct', correction, correction):
+            problem, = json.loads(self.served.ask('/v1/' + route, request)[1])['problems']
+            self.assertEqual((problem['attribute'], problem['reason'], problem['isDoubt']), ('birth_place', 'looks_like_none', True))
+            accepting['acceptDoubts'] = ['birth_place:looks_like_none']
+            self.assertEqual(self.call(route, certificate={'withoutPdf': True}, **request)['outcome'], 'OUTCOME_DONE')
+
     def test_an_error_names_each_bad_attribute(self):
         self.serve()
         request = {'record': {'type': 'birth', 'attributes': {

@@ -341,6 +341,21 @@ class Registry(WithRegistry):
         """This restricts the record."""
         return bool(self.must('records', 'restrict', number)['found_by'])
 
+    def ignore_flagging_actions(self):
+        """Has a clerk say that the actions which add and remove the flag `sealed` revoke nothing."""
+        self.settle()
+        self.crvs.office = None
+        event = self.birth(9)
+        for action in ADDS_SEAL, REMOVES_SEAL:
+            self.crvs.custom(event, action)
+        self.sync('--yes', code=1)
+        self.assertEqual(self.standing('S9'), [])
+        del self.crvs.events[event['id']]
+        self.must('office', 'forget', event['id'])
+        for action in ADDS_SEAL, REMOVES_SEAL:
+            self.must('records', 'decide', self.questions()[action], 'ignore-action')
+        self.crvs.office = self.url
+
     def follow_seals(self, seal, unseal):
         self.without_triggers()
         self.allow_look_ups()
@@ -359,12 +374,14 @@ class Registry(WithRegistry):
         self.assertEqual(self.cases(), [('sealed_but_found', 'S1', True), ('unsealed', 'S2', True)])
 
     def test_a_seal_restricts_and_a_clerk_hears_if_look_ups_still_find_the_record(self):
+        self.ignore_flagging_actions()
         self.follow_seals(ADDS_SEAL, REMOVES_SEAL)
 
     def test_the_actions_in_the_settings_seal_without_the_flag(self):
         self.follow_seals('SEAL', 'UNSEAL')
 
     def test_the_removal_of_the_flag_ends_only_earlier_actions_in_the_settings(self):
+        self.ignore_flagging_actions()
         self.without_triggers()
         event = self.birth(1)
         for action in 'SEAL', ADDS_SEAL:
@@ -380,6 +397,7 @@ class Registry(WithRegistry):
         self.assertEqual(self.sync('--yes')['restricted'], 1)
 
     def test_a_trigger_waits_for_the_flag(self):
+        self.ignore_flagging_actions()
         self.allow_look_ups()
         early = self.birth(1)
         self.settle()
@@ -444,6 +462,7 @@ class Registry(WithRegistry):
         self.assertEqual(self.found(1, 2), [])
 
     def test_a_seal_that_the_search_shows_late_still_restricts(self):
+        self.ignore_flagging_actions()
         event = self.birth(1)
         self.settle()
         self.crvs.freeze_index()
@@ -473,6 +492,7 @@ class Registry(WithRegistry):
         self.assertEqual((self.found(1, 2, 3, 4), self.status('S3')), ([1, 4], 'suspended'))
 
     def test_a_sealed_death_gets_no_tags(self):
+        self.ignore_flagging_actions()
         self.without_triggers()
         self.must('member', 'lookup-keys', '--steward', self.registrar.parents[1] / 'steward/steward.toml',
                   '--budget', f'{ISSUER}:death:no_place:registration:100')
@@ -482,6 +502,7 @@ class Registry(WithRegistry):
         self.assertEqual([self.is_tagged('D1'), self.is_tagged('D2')], [True, False])
 
     def test_a_client_that_gets_no_flags_still_publishes_but_gives_no_tags_in_doubt(self):
+        self.ignore_flagging_actions()
         self.allow_look_ups()
         for day, scopes in (1, SCOPES[:1]), (3, (SCOPES[0], SCOPES[1] + WITHOUT_SEALED)):
             self.crvs.scopes, self.crvs.office = scopes, None
@@ -496,6 +517,7 @@ class Registry(WithRegistry):
         self.assertEqual(self.log.read_text().count('whether an event is sealed'), 1)
 
     def test_sync_says_that_a_scope_hides_sealed_records(self):
+        self.ignore_flagging_actions()
         self.without_triggers()
         event = self.birth(1)
         self.sync('--yes')
@@ -640,8 +662,8 @@ class Registry(WithRegistry):
 
         self.configure('suspend_actions = ["ANNUL"]')
         self.sync('--yes')
-        self.crvs.act_as_later_version(event, 'RESTORE')
-        self.sync('--yes', code=1)
+        self.crvs.custom(event, 'RESTORE')
+        self.assertEqual(self.sync('--yes', code=1)['other_actions'], {'RESTORE': 1})
         self.assertEqual((self.status('S1'), list(self.questions())), ('suspended', ['RESTORE']))
         self.configure('suspend_actions = ["ANNUL"]\nreinstate_actions = ["RESTORE"]')
         self.sync('--yes')
@@ -668,6 +690,7 @@ class Registry(WithRegistry):
             self.assertEqual(self.status('S1'), status)
 
     def test_the_first_sync_after_an_upgrade_reads_earlier_seals(self):
+        self.ignore_flagging_actions()
         self.without_triggers()
         events = self.birth(1), self.birth(2)
         self.sync('--yes')
@@ -874,7 +897,6 @@ class Registry(WithRegistry):
         self.crvs.office = None
         self.crvs.custom(revoked, REVOKE)
         self.crvs.correct(corrected, {'child.dob': '2023-08-06'})
-        self.crvs.custom(corrected, 'ANNUL')
         # More than one search gives, and many of one millisecond.
         self.crvs.most_results = 300
         for i in range(330):
@@ -886,7 +908,7 @@ class Registry(WithRegistry):
         self.assertIn('type=record.search&event=birth,death', self.sync('--check', code=3)['error']['message'])
         self.crvs.scopes = SCOPES
         self.assertIn('--yes', self.sync(code=2)['error']['message'])
-        always = {'registered': 334, 'not_listed': 1, 'other_actions': {'ANNUL': 1}}
+        always = {'registered': 334, 'not_listed': 1}
         for flag, code, status in (('--check', 1, 'valid'), ('--yes', 0, 'suspended')):
             self.assertEqual(self.sync(flag, '--no-new', code=code), {**always, 'suspended': 1, 'corrected': 1, 'left_out': 331})
             self.assertEqual(self.status('A1'), status)

@@ -70,14 +70,17 @@ absl::StatusOr<RequestView> ViewRequest(Context& context, const office::Approval
 }
 
 // Numbers belong to the author's office, so the approver checks the record as a visitor there.
-absl::StatusOr<FormCheck> CheckRequestedRecord(Context& context, office::OfficeId office,
+absl::StatusOr<FormCheck> CheckRequestedRecord(Context& context, const office::ApprovalRequest& asked,
                                                const RequestView::NewRecord& added) {
+  const office::OfficeId office = asked.asker.office;
   office::Author visitor = context.vault().log().author();
   visitor.actor.is_visiting |= visitor.actor.office != office;
   visitor.actor.office = office;
   absl::StatusOr<office::CheckedRecord> checked = [&] {
     const office::OfficeLog::As as(context.vault().log(), std::move(visitor));
-    return office::CheckGiven(&context.vault(), {added.record_type, added.attributes});
+    return office::CheckGiven(&context.vault(), {.type = added.record_type,
+                                                 .attributes = added.attributes,
+                                                 .accepted_doubts = asked.facts.accepted_doubts});
   }();
   RETURN_IF_ERROR(checked.status());
   // The approver's own jurisdiction may be wider than the author's.
@@ -88,9 +91,12 @@ absl::StatusOr<FormCheck> CheckRequestedRecord(Context& context, office::OfficeI
 absl::Status AddRequestEvidence(Context& context, const office::ApprovalRequest& asked,
                                 ShowRequest::Reply& reply) {
   if (reply.new_records.size() == 1) {
-    ASSIGN_OR_RETURN(reply.check, CheckRequestedRecord(context, asked.asker.office, reply.new_records[0]));
+    ASSIGN_OR_RETURN(reply.check, CheckRequestedRecord(context, asked, reply.new_records[0]));
   } else if (asked.intent.act == office::Act::kCorrect && asked.intent.is_whole && !reply.records.empty()) {
-    CheckCorrection correction{{.id = {reply.records[0].id}}, asked.facts.settings, /*to_correct=*/true};
+    CheckCorrection correction{{.id = {reply.records[0].id}},
+                               asked.facts.settings,
+                               /*to_correct=*/true,
+                               asked.facts.accepted_doubts};
     // A request that can no longer be carried out must still be shown, so that it can be returned.
     if (absl::StatusOr<FormCheck> check = correction.Run(context); check.ok())
       reply.check.emplace(*std::move(check));

@@ -11,6 +11,7 @@
 #include "office/executor/publish_lists.h"
 #include "office/publish/unsearchable.h"
 #include "office/registering/given_records.h"
+#include "office/rules/record_doubts.h"
 #include "office/rules/suspension.h"
 #include "office/tagging/tag_published.h"
 #include "office/vault/approvals/lapse_forecast.h"
@@ -231,8 +232,10 @@ absl::StatusOr<FormCheck> CheckCorrection::Run(Context& context) const {
   ASSIGN_OR_RETURN(const RecordId selected, SelectOne(context));
   ASSIGN_OR_RETURN(const RecordView view,
                    to_correct ? context.ViewToCorrect(selected) : context.View(selected));
-  const auto found = office::PreviewCorrection(
-      context.vault(), {.act = Act::kCorrect, .ids = {selected}, .settings = WithGregorianYears(set)});
+  const auto found = office::PreviewCorrection(context.vault(), {.act = Act::kCorrect,
+                                                                 .ids = {selected},
+                                                                 .settings = WithGregorianYears(set),
+                                                                 .accepted_doubts = accept_doubts});
   const std::string error(found.status().message()), attribute = error.substr(0, error.find(':'));
   if (absl::IsInvalidArgument(found.status()) && identity::FindSlot(*view.record.type, attribute) != nullptr)
     return FormCheck{.refusals = {{attribute, ReasonOf(found.status()), error}}};
@@ -240,13 +243,14 @@ absl::StatusOr<FormCheck> CheckCorrection::Run(Context& context) const {
   office::CheckedRecord checked;
   checked.record = found->next.record;
   checked.outcome.warnings = WarningsOfChange(found->outcome);
+  office::RefuseForDoubts(found->admission.doubts, checked.outcome);
   if (found->admission.waits())
     checked.held = CaseOfRow({found->next.number, found->next.record}, {}, found->admission, {});
   return DescribeCheck(context, checked);
 }
 
 absl::StatusOr<ChangeReply> CorrectRecord::Run(Context& context) const {
-  office::RecordChange change{Act::kCorrect};
+  office::RecordChange change{.act = Act::kCorrect, .accepted_doubts = accept_doubts};
   if (adoption) change.adoption = office::Adoption::kLinked;
   if (unlinked) change.adoption = office::Adoption::kUnlinked;
   if (repeatable) return ChangeRepeatably(context, *this, change, attributes);

@@ -55,8 +55,9 @@ struct ChangeRequest : RecordSelector {
 struct CheckCorrection : RecordSelector {
   static constexpr Policy kPolicy{"records check-correction", Right::kManageOffice, Audit::kView};
   std::vector<std::string> set{};
-  bool to_correct = false;  // as in ShowRecord
-  SYMBOLON_MORE_FIELDS(RecordSelector, set, to_correct);
+  bool to_correct = false;                   // as in ShowRecord
+  std::vector<std::string> accept_doubts{};  // as in AddRecord
+  SYMBOLON_MORE_FIELDS(RecordSelector, set, to_correct, accept_doubts);
   using Reply = FormCheck;
   absl::StatusOr<Reply> Run(Context& context) const;
 };
@@ -73,7 +74,8 @@ struct CorrectRecord : ChangeRequest {
   // The vault keeps the former identity from other offices, and lets no job bring it back. The ledger shows an
   // ordinary correction, unless `unlinked` is set too.
   bool adoption = false;
-  SYMBOLON_MORE_FIELDS(ChangeRequest, set, unlinked, decide, adoption);
+  std::vector<std::string> accept_doubts{};  // as in AddRecord
+  SYMBOLON_MORE_FIELDS(ChangeRequest, set, unlinked, decide, adoption, accept_doubts);
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 

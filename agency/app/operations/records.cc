@@ -80,7 +80,7 @@ absl::StatusOr<office::GivenRecord> ReadGivenFile(const AddRecord& request) {
   if (!attributes.ok())
     return request.file.empty() ? attributes.status() : Annotate(attributes.status(), request.file);
   office::GivenRecord given{request.type, *std::move(attributes), request.decide == "valid",
-                            request.restricted};
+                            request.restricted, request.accept_doubts};
   for (auto& [name, value] : given.attributes) {
     if (name.ends_with("_date")) value = InGregorianYears(value);
   }
@@ -374,8 +374,8 @@ absl::StatusOr<AddRecord::Reply> AddRecord::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault({.create = true}));
   if (keep_years && record_type)
     RETURN_IF_ERROR(office::Retention(context.vault()).RememberYears(*record_type, years));
-  context.SaveIfApprovalNeeded(
-      AddRecord{"", type, years, false, restricted, decide, true, Json(given.attributes).dump()});
+  context.SaveIfApprovalNeeded(AddRecord{"", type, years, false, restricted, decide, true,
+                                         Json(given.attributes).dump(), accept_doubts});
   const std::vector records = {given};
   office::PublishMutation mutation(records, years);
   RETURN_IF_ERROR(context.Submit(mutation));

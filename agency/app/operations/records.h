@@ -140,7 +140,9 @@ struct AddRecord {
   std::string decide{};
   bool yes = false;          // skips the confirmation prompt
   std::string attributes{};  // the JSON text itself, instead of `file`
-  SYMBOLON_FIELDS(file, type, keep_years, check, restricted, decide, yes, attributes);
+  // These doubts about values do not refuse the record. Each is written REASON or ATTRIBUTE:REASON.
+  std::vector<std::string> accept_doubts{};
+  SYMBOLON_FIELDS(file, type, keep_years, check, restricted, decide, yes, attributes, accept_doubts);
   struct Reply : FormCheck {
     bool ok = false;
     std::optional<AttestationNumber> attestation_number;

@@ -63,10 +63,10 @@ void PrintSync(const Console& console, const office::SyncSummary& s, const absl:
     actions.reserve(s.other_actions.size());
     for (const auto& [name, events] : s.other_actions)
       actions.push_back(fmt::format("{} ({})", name, events));
-    console.Doubtful(
-        fmt::format("Custom actions that suspend nothing here: {}. If one of them revokes, add it to "
-                    "suspend_actions in office.toml.",
-                    fmt::join(actions, ", ")));
+    console.Doubtful(fmt::format(
+        "Custom actions that office.toml does not name: {}. Add each to suspend_actions if it revokes, "
+        "to restrict_actions if it seals, or else to ignore_actions.",
+        fmt::join(actions, ", ")));
   }
   Json problems = Json::array();
   for (const auto& [event, problem] : s.problems) {

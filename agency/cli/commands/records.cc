@@ -107,6 +107,13 @@ void PrintAddedRecord(const Console& console, const app::AddRecord::Reply& added
   }
 }
 
+void AddAcceptDoubtOption(CLI::App& command, std::vector<std::string>& doubts) {
+  command
+      .add_option("--accept-doubt", doubts,
+                  "REASON or ATTRIBUTE:REASON of a doubted value that is right; may be repeated")
+      ->allow_extra_args(false);
+}
+
 void AddAddRecord(CLI::App& records, Context& context) {
   auto& o = AddOperation<app::AddRecord>(records, context, "add", "Publish one new record", PrintAddedRecord);
   o.command->add_option("FILE", o.request.file, "Its attributes as a JSON object")->required();
@@ -117,6 +124,7 @@ void AddAddRecord(CLI::App& records, Context& context) {
       ->check(CLI::Range(1, 200));
   o.command->add_option("--decide", o.request.decide, "If it waits for a decision (needs_decision)")
       ->check(CLI::IsMember({"valid"}));
+  AddAcceptDoubtOption(*o.command, o.request.accept_doubts);
   o.command->add_flag("--restricted", o.request.restricted,
                       "Only its own office sees it, in a vault that has many");
   o.command->add_flag("--check", o.request.check, "Dry run: validate the record and send nothing");
@@ -208,7 +216,7 @@ void AddKeep(CLI::App& records, Context& context) {
 struct ChangeArguments {
   OfficeOptions office;
   app::ChangeRequest request;
-  std::vector<std::string> settings;               // correct
+  std::vector<std::string> settings, doubts;       // correct
   std::string decide;                              // correct
   bool adoption = false, unlinked = false;         // correct
   std::optional<app::AttestationNumber> survivor;  // revoke
@@ -230,7 +238,7 @@ absl::StatusOr<ExitCode> ChangeChosen(const Console& console, ChangeArguments o,
         "can still match the old certificate with the new one. Use --adoption, unless a law forbids the "
         "link");
   if (act == Act::kCorrect)
-    return call(app::CorrectRecord{o.request, o.settings, {}, o.unlinked, o.decide, o.adoption});
+    return call(app::CorrectRecord{o.request, o.settings, {}, o.unlinked, o.decide, o.adoption, o.doubts});
   if (act == Act::kReissue) return call(app::ReissueRecord{o.request, o.decide});
   if (act == Act::kSuspend) return call(app::SuspendRecord{o.request, o.reference});
   if (act == Act::kReinstate) return call(app::ReinstateRecord{o.request, o.cause, o.reference});
@@ -262,6 +270,7 @@ void AddRecordChanges(CLI::App& records, Context& context) {
       ->excludes("--adoption");
   correct->add_option("--decide", o->decide, "If it waits for a decision (needs_decision)")
       ->check(CLI::IsMember({"valid"}));
+  AddAcceptDoubtOption(*correct, o->doubts);
   correct->add_option("--set", o->settings, "ATTRIBUTE=VALUE; may be repeated")->required();
   CLI::App* const reissue = change("reissue", "Replace a lost certificate", Act::kReissue);
   reissue->add_option("--decide", o->decide, "Bring back a record that was revoked by mistake")

@@ -152,7 +152,8 @@ class VaultScan {
   }
 
   // Returns the doubts about one step of versions. With `as_owners`, each is judged by what its own office may see.
-  absl::StatusOr<std::vector<Doubt>> Step(RecordId first, RecordId end, bool as_owners) {
+  absl::StatusOr<std::vector<Doubt>> Step(RecordId first, RecordId end, bool as_owners,
+                                          const OnChecked& on_record = nullptr) {
     ASSIGN_OR_RETURN(const auto records,
                      vault_.records().RecordsOf(first, std::min(kCheckedAtOnce, end - first)));
     std::vector<Doubt> all;
@@ -161,6 +162,7 @@ class VaultScan {
       if (!held || held->standing != Standing::kValid) continue;
       ++records_;
       const OfficeLog::As as(vault_.log(), as_owners ? OwnerOfChecked(*held) : vault_.log().author());
+      if (on_record) RETURN_IF_ERROR(on_record(first + i, *held));
       ASSIGN_OR_RETURN(const auto keys, KeysOfOriginals(vault_, *held, shapes_[held->record.type->type]));
       if (std::ranges::any_of(keys, [&](uint64_t key) { return numbers_.contains(key); }) ||
           people_->MayHave(held->record) || lifted_.contains(first + i) ||
@@ -293,7 +295,8 @@ absl::Status AddSuspects(Vault& vault, PeopleCheck& people, RecordId id, const H
 
 }  // namespace
 
-absl::StatusOr<VaultChecked> CheckVault(Vault& vault, const OnChecking& on_progress) {
+absl::StatusOr<VaultChecked> CheckVault(Vault& vault, const OnChecking& on_progress,
+                                        const OnChecked& on_record) {
   RETURN_IF_ERROR(CheckIsStateWide(vault.log().actor()));
   CheckStore store(vault);
   ASSIGN_OR_RETURN(const std::optional<uint64_t> position, store.Position());
@@ -302,7 +305,7 @@ absl::StatusOr<VaultChecked> CheckVault(Vault& vault, const OnChecking& on_progr
   uint64_t opened = 0;
   for (RecordId first = RecordId::From(position).value_or(kFirstRecord); first < end;
        first += kCheckedAtOnce) {
-    ASSIGN_OR_RETURN(const std::vector<Doubt> doubts, scan.Step(first, end, /*as_owners=*/true));
+    ASSIGN_OR_RETURN(const std::vector<Doubt> doubts, scan.Step(first, end, /*as_owners=*/true, on_record));
     for (const Doubt& doubt : doubts) {
       ASSIGN_OR_RETURN(const bool is_needed, NeedsCase(vault, scan.readmission(), doubt));
       ASSIGN_OR_RETURN(const bool is_new, is_needed ? OpenCaseOfDoubt(vault, doubt) : false);

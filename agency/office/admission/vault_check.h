@@ -9,6 +9,7 @@
 namespace symbolon::office {
 
 using OnChecking = std::function<absl::Status(uint64_t done, uint64_t total)>;
+using OnChecked = std::function<absl::Status(RecordId id, const HeldRecord& held)>;
 
 struct VaultChecked {
   uint64_t records = 0;  // the unrevoked records that this run has read
@@ -19,7 +20,9 @@ struct VaultChecked {
 // Opens a case (a question for a clerk) for each suspect record, unless a clerk has already decided about it. An error
 // from `on_progress` interrupts the check, and the next call resumes it. Memory grows only with the records that were
 // revoked, erased, suspended or manually corrected.
-absl::StatusOr<VaultChecked> CheckVault(Vault& vault, const OnChecking& on_progress);
+// `on_record` gets each unrevoked record, in the name of its office.
+absl::StatusOr<VaultChecked> CheckVault(Vault& vault, const OnChecking& on_progress,
+                                        const OnChecked& on_record = nullptr);
 // Returns one Doubt for each record that may have been wrongly made valid again, and stores nothing. A record is not
 // listed merely because a later duplicate of it was revoked or erased.
 absl::StatusOr<std::vector<Doubt>> FindRevived(Vault& vault);

@@ -16,6 +16,7 @@
 #include "office/rules/correct.h"
 #include "office/rules/hold.h"
 #include "office/rules/jurisdiction.h"
+#include "office/rules/record_doubts.h"
 #include "office/rules/recovery.h"
 #include "office/rules/suspension.h"
 #include "office/vault/approvals/approvals.h"
@@ -83,20 +84,28 @@ absl::StatusOr<Admission> JudgeClerksVersion(Vault& vault, const RecordChange& c
     found = {
         .newest = {}, .before = {}, .returning = std::make_shared<const StoredVersion>(std::move(stored))};
   }
-  RowPolicy policy{.correct = true, .checks_digits = false};
+  RowPolicy policy{.correct = true,
+                   .checks_digits = false,
+                   .entrance = RowPolicy::kForm,
+                   .accepted_doubts = change.accepted_doubts};
   if (change.is_decided_valid) policy.decision = ledger::Status::kValid;
   ASSIGN_OR_RETURN(RecordFacts facts, Admitter(vault).Gather(next.record, next.number, found));
   facts.is_reissued = BringsBack(change);
   if (facts.is_reissued) {
     ASSIGN_OR_RETURN(facts.revocation, PeopleCheck(vault).EvidenceOf(*next.replaces));
   }
-  Admission admission = Admit(next.record, {}, found, std::move(facts), policy);
+  std::vector<Refusal> doubts;
+  for (const identity::Finding& warning : decided.outcome.warnings) {
+    if (IsDoubt(warning.reason)) doubts.push_back(DoubtOfFinding(warning));
+  }
+  Admission admission = Admit(next.record, doubts, found, std::move(facts), policy);
   decided.outcome.of_admission = admission.warnings;
   return admission;
 }
 
 absl::Status AdmitClerksVersion(Vault& vault, const RecordChange& change, Decided& decided) {
   ASSIGN_OR_RETURN(const Admission admission, JudgeClerksVersion(vault, change, decided));
+  if (admission.reason == kDoubtfulValue) return ErrorOfDoubts(admission.doubts);
   if (admission.waits())
     return WithReason(absl::FailedPreconditionError(ExplainWaiting(admission)), kNeedsDecision);
   for (const Objection& one : admission.objections) {
@@ -230,9 +239,10 @@ absl::StatusOr<CorrectionPreview> PreviewCorrection(Vault& vault, const RecordCh
 std::vector<RecordProblem> WarningsOfChange(const ChangeOutcome& outcome) {
   std::vector<RecordProblem> warnings;
   warnings.reserve(outcome.warnings.size() + outcome.stale_latin.size());
-  for (const auto [slot, reason] : outcome.warnings)
-    warnings.push_back({std::string(slot->name), std::string(identity::ReasonName(reason)),
-                        std::string(identity::ReasonSentence(reason))});
+  for (const identity::Finding& warning : outcome.warnings) {
+    warnings.push_back(ProblemOfReading(DoubtOfFinding(warning)));
+    if (IsDoubt(warning.reason)) warnings.back().is_doubt = true;
+  }
   for (const std::string_view name : outcome.stale_latin)
     warnings.push_back({std::string(name), "latin_name_unchanged",
                         "The name changes, but its Latin form does not. Set that too, or the certificate "
@@ -404,7 +414,8 @@ absl::StatusOr<ChangeOutcome> ApproveChange(Registrar& registrar, Vault& vault, 
                       .adoption = asked.facts.adoption,
                       .is_decided_valid = intent.counts.contains(Act::kReinstate),
                       .reference = asked.facts.reference,
-                      .overrides = asked.facts.overrides};
+                      .overrides = asked.facts.overrides,
+                      .accepted_doubts = asked.facts.accepted_doubts};
   return ChangeRecords(registrar, vault, change, approve);
 }
 

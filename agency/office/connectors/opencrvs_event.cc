@@ -345,7 +345,11 @@ absl::StatusOr<RegisteredEvent> OpenCrvsEvents::Read(const documents::Json& even
     const bool is_named = FollowNamedAction(name, settings_, revocations, result);
     if (!is_named && FindActionType(kind) == nullptr) result.unknown_actions.insert(kind);
     if (number.empty()) continue;
-    if (!is_named && kind == "CUSTOM" && !name.empty()) result.other_actions.insert(name);
+    // A custom action from before the registration cannot end it.
+    if (!is_named && kind == "CUSTOM" && !name.empty()) {
+      result.other_actions.insert(name);
+      result.unknown_actions.insert(name);
+    }
     if (kind == kRevoke || kind == kReinstate) is_revoked = kind == kRevoke;
     if (kind == "ARCHIVE" || kind == "UNARCHIVE") is_archived = kind == "ARCHIVE";
     is_duplicate |= kind == "MARK_AS_DUPLICATE";

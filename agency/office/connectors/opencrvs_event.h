@@ -32,6 +32,7 @@ struct CountrySettings {
   std::vector<std::string> reinstate_actions = {"REINSTATE_REVOKE_REGISTRATION"};
   std::vector<std::string> restrict_actions = {"SEAL"}, unrestrict_actions = {"UNSEAL"};
   std::vector<std::string> ignore_actions;
+  std::vector<std::string> accept_doubts;  // as in GivenRecord, for all events
 };
 
 // Tells whether an event must be read after an action of this type. That is so for every type that is unknown.

@@ -17,6 +17,7 @@
 #include "office/publish/table_source.h"
 #include "office/registering/given_records.h"
 #include "office/rules/admission_words.h"
+#include "office/rules/record_doubts.h"
 #include "office/tagging/tag_published.h"
 #include "office/vault/cases/cases.h"
 #include "office/vault/notices/protected_people.h"
@@ -314,13 +315,16 @@ absl::StatusOr<std::optional<HeldRecord>> Reconciler::VersionOf(const Waiting& w
   const OfficeLog::As from_source(vault_.log(), AuthorOfEvent(vault_, found));
   const RowPolicy policy{.correct = true,
                          .checks_digits = false,
-                         .may_wait = found.state == RegisteredEvent::State::kRegistered};
+                         .may_wait = found.state == RegisteredEvent::State::kRegistered,
+                         .accepted_doubts = events_.settings().accept_doubts};
   HeldRecord held{.number = found.row.key,
                   .record = *found.row.record,
                   .written = found.row.written,
                   .is_restricted = found.is_sealed == true};
+  const std::vector<Refusal> doubts =
+      DoubtsOfRecord(found.row.warnings, held.record, held.AsRegistered(), PublishedValuesOf(known));
   ASSIGN_OR_RETURN(const Admission admission,
-                   Admitter(vault_).Judge(held.record, held.number, known, policy));
+                   Admitter(vault_).Judge(held.record, held.number, known, policy, doubts));
   const bool may_be_sealed = !found.seal_doubt.empty() && !admission.version && found.is_sealed != true;
   // A clerk's answer would publish all tags. So would the end of the wait, although a revoked record gets only some.
   if (may_be_sealed &&

@@ -8,6 +8,7 @@
 #include "files/atomic_file.h"
 #include "identity/canonical/country.h"
 #include "identity/canonical/subdivision.h"
+#include "tables/doubts.h"
 
 namespace symbolon::office {
 namespace {
@@ -44,6 +45,21 @@ absl::Status ReadActions(const TomlTable& table, CountrySettings& settings) {
   if (both == settings.suspend_actions.end()) return absl::OkStatus();
   return table.Error(table.Has("suspend_actions") ? "suspend_actions" : "reinstate_actions",
                      "names " + *both + ", which would both suspend and reinstate");
+}
+
+// As in a mapping, no setting may call a value real whose next instance is likely to be wrong.
+absl::Status ReadAcceptedDoubts(const TomlTable& table, CountrySettings& settings) {
+  if (!table.Has("accept_doubts")) return absl::OkStatus();
+  ASSIGN_OR_RETURN(settings.accept_doubts, table.Strings("accept_doubts"));
+  for (const std::string& name : settings.accept_doubts) {
+    const std::optional<identity::RejectCode> doubt = identity::ReasonNamed(name.substr(name.find(':') + 1));
+    if (!doubt || !IsDoubt(*doubt))
+      return table.Error("accept_doubts",
+                         "names " + name + ", which is no REASON or ATTRIBUTE:REASON of a doubt");
+    if (RuleOfDoubt(*doubt).needs_person)
+      return table.Error("accept_doubts", "names " + name + ", which a clerk must answer for each record");
+  }
+  return absl::OkStatus();
 }
 
 absl::Status ReadCountries(const TomlTable& file, CountrySettings& settings) {
@@ -101,7 +117,7 @@ class SettingsReader {
     RETURN_IF_ERROR(table.OnlyThese({"auth", "events", "client_id", "client_secret_file", "public_key",
                                      "trigger_secret_file", "keep_years", "time_zone", "suspend_actions",
                                      "reinstate_actions", "restrict_actions", "unrestrict_actions",
-                                     "ignore_actions", "compare_hours", "birth", "death"}));
+                                     "ignore_actions", "accept_doubts", "compare_hours", "birth", "death"}));
     OpenCrvsSettings settings;
     ASSIGN_OR_RETURN(settings.auth, ReadUrl(table, "auth"));
     ASSIGN_OR_RETURN(settings.events, ReadUrl(table, "events"));
@@ -116,6 +132,7 @@ class SettingsReader {
     if (!absl::LoadTimeZone(zone, &settings.country.time_zone))
       return table.Error("time_zone", "is not a time zone such as Asia/Dhaka");
     RETURN_IF_ERROR(ReadActions(table, settings.country));
+    RETURN_IF_ERROR(ReadAcceptedDoubts(table, settings.country));
     RETURN_IF_ERROR(ReadCountries(file, settings.country));
     ASSIGN_OR_RETURN(settings.country.forms, ReadEventForms(table));
     if (!file.Has("places")) return settings;

@@ -33,7 +33,7 @@ absl::Status FollowAnswersAboutActions(Vault& vault, RegisteredEvent& event, boo
   }
   if (unanswered.empty()) return absl::OkStatus();
   event.why_held = fmt::format(
-      "it has an action that this version does not know: {}. Nothing of it is published until a clerk has "
+      "it has an action that the connector does not know: {}. Nothing of it is published until a clerk has "
       "said whether such an action revokes: see `symbolon records cases`",
       fmt::join(unanswered, ", "));
   return absl::OkStatus();

@@ -1,6 +1,6 @@
 #pragma once
-// A later version of OpenCRVS may have a type of action that ends a registration, and that this program does not know. So
-// an event with such an action is held, and one case `unknown_action` asks a clerk about all actions of that type.
+// A later version of OpenCRVS, or a country, may have an action that ends a registration, and that this program does not know.
+// So an event with such an action is held, and one case `unknown_action` asks a clerk about all actions of that type.
 
 #include <absl/status/status.h>
 

@@ -67,6 +67,7 @@ struct RequestFacts {
   // Never show `overrides`, which still have withheld grounds.
   std::vector<std::string> overrides{}, settings{};
   Adoption adoption = Adoption::kNone;
+  std::vector<std::string> accepted_doubts{};  // those among `overrides`, as in GivenRecord
   // A reinstatement lifts these causes. It and a suspension may have the clerk's file reference.
   std::string causes{}, reference{};
   // A change of the staff concerns this clerk, whose log-in had this stamp. The asker has the first part of a new passphrase.

@@ -21,6 +21,8 @@ struct GivenRecord {
   GivenAttributes attributes;
   bool is_decided_valid = false;  // A person has chosen to publish even a record that needs review.
   bool is_restricted = false;     // Only the office that owns the record may see it.
+  // These doubts (tables/doubts.h) do not refuse the record. Each is written REASON or ATTRIBUTE:REASON.
+  std::vector<std::string> accepted_doubts{};
 };
 
 // A refusal or a warning. It never quotes a value.
@@ -28,7 +30,8 @@ struct RecordProblem {
   std::string attribute;  // empty if the problem concerns the whole record
   std::string reason;     // a machine-readable code
   std::string sentence;
-  SYMBOLON_FIELDS(attribute, reason, sentence);
+  Omittable<bool> is_doubt{};  // A request may accept it. If it has, the doubt is only a warning.
+  SYMBOLON_FIELDS(attribute, reason, sentence, is_doubt);
 };
 
 struct RecordOutcome {

@@ -15,12 +15,25 @@ std::string Evidence::Text() const {
   return grounds.empty() ? subject : fmt::format("{}: {}", subject, fmt::join(grounds, ", "));
 }
 
+Objection Objection::OfDoubt(const std::string& attribute, std::string_view doubt) {
+  return {kDoubtfulValue, {.subject = attribute, .grounds = {std::string(doubt)}, .attributes = {attribute}}};
+}
+
 std::string Objection::Text() const {
   return evidence.subject.empty() ? std::string(reason()) : fmt::format("{} ({})", reason(), evidence.Text());
 }
 
 bool HasObjection(const Objections& all, Objection::Kind kind) {
   return std::ranges::count(all, kind, &Objection::kind) > 0;
+}
+
+std::vector<std::string> DoubtsAmong(const Objections& all) {
+  std::vector<std::string> names;
+  for (const auto& [kind, evidence] : all) {
+    if (kind == Objection::kDoubtfulValue && !evidence.grounds.empty())
+      names.push_back(evidence.subject + ":" + evidence.grounds[0]);
+  }
+  return names;
 }
 
 bool RepeatsObjection(const Objection& now, const Objection& earlier) {

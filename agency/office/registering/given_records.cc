@@ -23,6 +23,7 @@
 #include "office/registering/json_records.h"
 #include "office/rules/admission_words.h"
 #include "office/rules/correct.h"
+#include "office/rules/record_doubts.h"
 #include "office/vault/cases/cases.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/notices/protected_people.h"
@@ -39,19 +40,6 @@ namespace {
 constexpr char kSecurityObject[] = "ef_sod";
 constexpr size_t kLongestQuotedName = 40;
 constexpr char kYearsEnding[] = ".keep-years";
-
-// Whoever gives single records has no mapping to change.
-std::string_view SentenceWithoutTable(identity::RejectCode code) {
-  if (code == identity::RejectCode::kUnclearDateOrder)
-    return "Nothing shows whether day or month comes first. Write the date as 2024-12-31.";
-  if (code == identity::RejectCode::kBadSex) return "This word for a sex is not known. Write F, M or X.";
-  return identity::ReasonSentence(code);
-}
-
-RecordProblem ProblemOf(const Refusal& refusal) {
-  return {refusal.column, std::string(refusal.reason_code()),
-          std::string(SentenceWithoutTable(refusal.reason))};
-}
 
 // What is no name of an attribute may be a value in the wrong place.
 std::string QuotableName(const std::string& name) {
@@ -96,14 +84,18 @@ ImportedRow ReadGiven(const GivenRecord& given, RecordOutcome& outcome) {
   ImportedRow row = JsonRecords::Create(mapping)->Read(
       [&](const std::string& column) { return given.attributes.at(column); });
   if (row.record) RefuseFutureDates(mapping, LatestToday(), *row.record, row);
-  for (const Refusal& refusal : row.refusals) outcome.refusals.push_back(ProblemOf(refusal));
-  for (const Refusal& warning : row.warnings) outcome.warnings.push_back(ProblemOf(warning));
+  for (const Refusal& refusal : row.refusals) outcome.refusals.push_back(ProblemOfReading(refusal));
+  for (const Refusal& warning : row.warnings) {
+    outcome.warnings.push_back(ProblemOfReading(warning));
+    if (IsDoubt(warning.reason)) outcome.warnings.back().is_doubt = true;
+  }
   return row;
 }
 
 // If reading the record has warned of what now refuses it, that warning names the attribute.
 void ReportAdmission(const Admission& admission, RecordOutcome& outcome) {
   outcome.warnings.insert(outcome.warnings.end(), admission.warnings.begin(), admission.warnings.end());
+  if (admission.reason == kDoubtfulValue) return RefuseForDoubts(admission.doubts, outcome);
   if (!admission.refusal) return;
   const auto same = std::ranges::find(outcome.warnings, admission.refusal->reason, &RecordProblem::reason);
   outcome.refusals.push_back(same == outcome.warnings.end() ? *admission.refusal : *same);
@@ -125,7 +117,8 @@ absl::StatusOr<AdmittedRecord> AdmitGiven(Vault& vault, Admitter& admitter, cons
                       .written = row.written,
                       .is_restricted = given.is_restricted}};
   ASSIGN_OR_RETURN(one.found, CompareWithVault(vault, one.next.record, row.key));
-  RowPolicy policy{.reading = row.reading, .entrance = RowPolicy::kForm};
+  RowPolicy policy{
+      .reading = row.reading, .entrance = RowPolicy::kForm, .accepted_doubts = given.accepted_doubts};
   if (one.found.newest) {
     ASSIGN_OR_RETURN(const Version version, vault.records().Get(*one.found.newest));
     outcome.attestation = version.attestation;
@@ -257,7 +250,8 @@ absl::StatusOr<CheckedRecord> CheckGiven(Vault* vault, const GivenRecord& given)
   if (!row.record || !row.ok()) return checked;
   checked.record = *row.record;
   if (vault == nullptr) {
-    ReportAdmission(Admit(*row.record, row.warnings, {}, {}, {.entrance = RowPolicy::kForm}),
+    ReportAdmission(Admit(*row.record, row.warnings, {}, {},
+                          {.entrance = RowPolicy::kForm, .accepted_doubts = given.accepted_doubts}),
                     checked.outcome);
     return checked;
   }

@@ -24,7 +24,8 @@ class JsonRecords {
 
   const Mapping& mapping() const { return mapping_; }
 
-  // `value_of` gives the text of a column, or an empty one. Nothing else of the document is read.
+  // `value_of` gives the text of a column, or an empty one. Nothing else of the document is read. A doubt
+  // among the warnings names its attribute in place of a column.
   ImportedRow Read(const std::function<std::string(const std::string& column)>& value_of) const;
 
  private:

@@ -164,12 +164,7 @@ absl::Status DecideReplacement(const RecordChange& change, ChangeState state, ui
     }
     if (next.number != held.number)
       RETURN_IF_ERROR(CheckNumberIsFree(next, std::move(state.with_new_number)));
-    const std::vector<identity::Finding> before = DoubtsAbout(held.record);
-    decided.outcome.warnings = DoubtsAbout(next.record);
-    std::erase_if(decided.outcome.warnings, [&](const identity::Finding& now) {
-      return std::ranges::any_of(
-          before, [&](const auto& old) { return old.slot == now.slot && old.reason == now.reason; });
-    });
+    decided.outcome.warnings = WarningsOfCorrection(held.record, next.record, next.AsRegistered());
     decided.outcome.stale_latin = StaleLatinNames(held.record, next.record, change.settings);
     NoteByHand(held, now_ms, next);
   } else {

@@ -33,6 +33,7 @@ struct RecordChange {
   std::string reference{};  // the clerk's file reference for the suspension that begins or ends
   // The objections that an approval request overrides: its lines that begin with kOverrideLine.
   std::vector<std::string> overrides{};
+  std::vector<std::string> accepted_doubts{};  // as in GivenRecord
 };
 
 struct ChangeOutcome {

@@ -48,7 +48,8 @@ struct RegisteredEvent {
   std::string seal_doubt;
   // A search is up to date if it shows the event as updated at this time or later.
   absl::Time updated = absl::InfiniteFuture();
-  std::set<std::string> unknown_actions;  // types of action that neither this program nor the settings know
+  std::set<std::string>
+      unknown_actions;  // `other_actions`, and types that neither this program nor the settings know
   // Unless it is empty, the event can only suspend, revoke or restrict its record. It has no values of the record.
   std::string why_held;
 };

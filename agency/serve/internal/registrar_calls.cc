@@ -12,6 +12,7 @@
 #include "app/verifying/visas.h"
 #include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "office/rules/record_doubts.h"
 #include "serve/internal/error_details.h"
 
 namespace symbolon::serve::internal {
@@ -21,10 +22,12 @@ using Problems = google::protobuf::RepeatedPtrField<pb::Problem>;
 
 absl::StatusOr<office::GivenRecord> GivenFrom(const pb::Record& record) {
   RETURN_IF_ERROR(CheckCount(record.attributes().size(), kMaxNames, "attributes in a record"));
+  RETURN_IF_ERROR(CheckCount(record.accept_doubts().size(), kMaxNames, "accept_doubts"));
   return office::GivenRecord{record.type(),
                              {record.attributes().begin(), record.attributes().end()},
                              /*is_decided_valid=*/false,
-                             record.restricted()};
+                             record.restricted(),
+                             {record.accept_doubts().begin(), record.accept_doubts().end()}};
 }
 
 void FillProblems(const std::vector<office::RecordProblem>& problems, Problems& out) {
@@ -33,6 +36,7 @@ void FillProblems(const std::vector<office::RecordProblem>& problems, Problems& 
     one.set_attribute(problem.attribute);
     one.set_reason(problem.reason);
     one.set_sentence(problem.sentence);
+    one.set_is_doubt(problem.is_doubt.value_or(false));
   }
 }
 
@@ -183,7 +187,13 @@ absl::Status RegistrarCalls::Correct(Call& call, const pb::CorrectRequest& reque
   app::CorrectRecord correct;
   correct.attributes.insert(request.attributes().begin(), request.attributes().end());
   correct.adoption = request.adoption();
-  RETURN_IF_ERROR(ChangeOnce(call, "correct", correct, request, reply));
+  RETURN_IF_ERROR(CheckCount(request.accept_doubts().size(), kMaxNames, "accept_doubts"));
+  correct.accept_doubts.assign(request.accept_doubts().begin(), request.accept_doubts().end());
+  if (const absl::Status error = ChangeOnce(call, "correct", correct, request, reply); !error.ok()) {
+    pb::Error details;
+    FillProblems(office::DoubtsOfError(error), *details.mutable_problems());
+    return WithProblems(error, details);
+  }
   return Annotate(AddReports(call, {&reply}, print),
                   "the record is corrected, but its certificate is not made");
 }

@@ -305,7 +305,7 @@ TEST(TableProperty, RecordsComeBackHoweverTheyAreWritten) {
       records.push_back(fmt::format("{}", fmt::join(values, "|")));
     }
     ASSERT_EQ(records, written.records) << "seed " << seed << "\n" << text;
-    ASSERT_TRUE(reader->Doubts().empty()) << "seed " << seed;
+    ASSERT_TRUE(reader->MisreadColumns().empty()) << "seed " << seed;
   }
 }
 

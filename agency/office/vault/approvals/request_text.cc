@@ -4,6 +4,8 @@
 
 #include "base/status_macros.h"
 #include "client/json.h"
+#include "office/model/case.h"
+#include "office/vault/log/stored_objections.h"
 #include "office/vault/records/withheld_grounds.h"
 
 namespace symbolon::office {
@@ -30,6 +32,11 @@ bool HasLine(const Intent& intent, std::string_view prefix) {
 // `records` and `content` already fix the people and values that the lines of a table or an undo describe.
 Intent BindingOf(const Intent& intent, const std::vector<std::string_view>& ignored) {
   Intent bound = intent;
+  // A case about a source fixes its rows. A repeated table renews their examples, and may suspend some provisionally.
+  if (intent.act == Act::kPublish && intent.content.starts_with(kCasePastLimit)) {
+    bound.records = {};
+    bound.counts.clear();
+  }
   if (intent.act == Act::kUndo) {
     // The first line names the publication, and the others begin with what happens to a record.
     constexpr size_t kLinesOfEveryRelease = 100;
@@ -66,6 +73,8 @@ absl::StatusOr<RequestFacts> DecodeFacts(VaultWithRecords& vault, const Intent& 
   for (const std::string& line : intent.shown) {
     if (line.starts_with(kOverrideLine)) {
       facts.overrides.push_back(line);
+      for (std::string& doubt : DoubtsAmong(DecodeObjections(line.substr(kOverrideLine.size()))))
+        facts.accepted_doubts.push_back(std::move(doubt));
       ASSIGN_OR_RETURN(const std::string visible,
                        VisibleObjections(vault, line.substr(kOverrideLine.size())));
       facts.lines.push_back(std::string(kOverrideLine) + visible);

@@ -331,10 +331,11 @@ void Judge::NoteStatus(const Job& job, int record, const View& now) {
   const auto absence = decided.absences.extract(job.source);
   const Seen &before = view_.records[record], &seen = now.records[record];
   const bool has_acted = seen.status != before.status || seen.causes != before.causes;
+  const bool names_another =
+      row.values.contains("family_name") &&
+      !absl::EqualsIgnoreCase(row.values.at("family_name"), seen.ValueOf("family_name"));
   // A bad row with somebody else's name does not replace what the source has said of a revoked record.
-  if (row.is_refused && !before.IsLive() && row.values.contains("family_name") &&
-      row.values.at("family_name") != seen.ValueOf("family_name") && decided.ending_rows.contains(job.source))
-    return;
+  if (row.is_refused && !before.IsLive() && names_another && decided.ending_rows.contains(job.source)) return;
   const std::string last = job.is_table ? std::exchange(decided.ending_rows[job.source], row.cells) : "";
   // A cell whose published value a clerk has kept makes no other row.
   const bool may_be_same =
@@ -355,8 +356,6 @@ void Judge::NoteStatus(const Job& job, int record, const View& now) {
   const bool shows_suspension = row.status == Status::kSuspended && seen.IsSuspendedBy(job.source);
   if (row.is_refused && !has_acted && HasCaseAbout(now, record) && !holds && !shows_suspension) return;
   // The queue shows the case of such a row only while its record is valid.
-  const bool names_another =
-      row.values.contains("family_name") && row.values.at("family_name") != seen.ValueOf("family_name");
   if (row.is_refused && names_another && row.status == Status::kRevoked && !has_acted && !holds &&
       seen.status == Status::kSuspended) {
     decided.doubtful_revokers.insert(job.source);

@@ -327,6 +327,8 @@ void LimitJudge::Run::EnterWaiting(Item item) {
     if (is_settled) question->erase(item);
     if (question->contains(item)) question->at(item).is_sure = false;
   }
+  if (job_.is_held && item.second == Change::kCorrection && row.is_refused)
+    account_.held_misfits.insert(row.values);
   if (!job_.is_held || !is_wanted) return;
   // A row is left out if its number has ended.
   const auto ended = judge_.ended_numbers_.find(item.first);
@@ -441,6 +443,9 @@ void LimitJudge::NoteKeeping(const std::string& source, const std::string& name,
     waiting.is_sure &= item.second != Change::kCorrection;
     account.released[item] = waiting;
   }
+  for (const Values& row : account.held_misfits) {
+    if (row.contains(name)) account.may_be_kept.emplace(name, row.at(name));
+  }
   // A kept value makes another change of a confirmed one.
   for (auto& [item, waiting] : account.confirmed) waiting.is_sure &= item.second != Change::kCorrection;
 }
@@ -452,6 +457,7 @@ void LimitJudge::NoteDiscard(const std::string& source) {
     for (auto& [item, waiting] : *question) waiting.is_sure &= HasSureRow(account.asked);
   }
   account.asked.clear();
+  account.held_misfits.clear();
   for (Count& count : account.provisional) count.surely.clear();
 }
 

@@ -73,6 +73,8 @@ class LimitJudge {
     // By entry and attribute, or kSuspension: the run whose correction or ordinary suspension still stands.
     std::map<std::pair<int, std::string>, int> standing;
     std::set<std::pair<std::string, std::string>> may_be_kept;  // attributes, with the values of rows
+    std::set<Values>
+        held_misfits{};  // The question names the values of refused rows too, so a clerk can keep theirs.
     // These are surely kept: an entry, an attribute, its published value, and the row's.
     std::set<std::tuple<int, std::string, std::string, std::string>> kept;
   };

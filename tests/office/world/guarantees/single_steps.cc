@@ -13,6 +13,7 @@ office::OpenCrvsSettings ServeEvent(Town& town, const Entry& entry, const Event&
   settings.auth = settings.events = "https://opencrvs.invalid";
   settings.client_secret_file = town.stage.home.Write("opencrvs.secret", "made up");
   settings.country.keep_years = 80;
+  settings.country.ignore_actions = {"PROTECT_CHILD"};  // Only its flag shows that it seals.
   office::EventForm& form = settings.country.forms.emplace_back();
   form.type = identity::FindRecordType(form.event = "birth");
   for (const auto& [name, value] : event.editions[0]) {

@@ -196,8 +196,17 @@ void RunTable(Town& town, Source& source, const std::string& office, const app::
   for (const auto& refusal : report.refusals) {
     town.stage.Trace(fmt::format("    line {} is refused: {}", refusal.line, refusal.reason));
     // The rows are in the order of their entries, and begin in line 2.
-    if ((job.is_spoilt || report.held) && job.other_rows == 0 && refusal.line >= 2)
-      std::next(job.rows.begin(), static_cast<int>(refusal.line - 2))->second.is_refused = true;
+    if (job.other_rows != 0 || refusal.line < 2) continue;
+    const auto row = std::next(job.rows.begin(), static_cast<int>(refusal.line - 2));
+    // A sound table has one doubt: a second birth has the personal number of the first, whose names may have changed.
+    const auto has_same_number = [&](const auto& earlier) {
+      const Values &own = row->second.values, &other = earlier.second.values;
+      return own.contains("personal_number") && other.contains("personal_number") &&
+             own.at("personal_number") == other.at("personal_number");
+    };
+    const bool is_in_doubt = refusal.reason == "shared_number" && !report.doubts.empty() &&
+                             std::any_of(job.rows.begin(), row, has_same_number);
+    row->second.is_refused |= job.is_spoilt || report.held || is_in_doubt;
   }
   job.is_held = report.held;
   job.is_applied = !job.is_held && (report.ok || report.applied);

@@ -83,8 +83,9 @@ struct View {
 struct Row {
   Values values;  // The source states these attributes. An empty one asks for removal.
   std::optional<Status> status{};
-  std::string cells{};      // of a table's row, read or unread
-  bool is_refused = false;  // The reply has found a mistake in this row of a spoilt or held table.
+  std::string cells{};  // of a table's row, read or unread
+  bool is_refused =
+      false;  // The reply has found a mistake in this row of a spoilt or held table, or a doubt holds it.
   bool operator==(const Row& other) const {
     return values == other.values && status == other.status && cells == other.cells;
   }
