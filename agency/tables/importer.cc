@@ -11,6 +11,7 @@
 #include "tables/record_rules.h"
 #include "tables/shifted_row.h"
 #include "tables/short_row.h"
+#include "tables/table/column_names.h"
 #include "tables/text/sum_row.h"
 
 namespace symbolon::office {
@@ -39,6 +40,15 @@ std::vector<size_t> PositionsOf(const std::string& column, const std::vector<std
 std::vector<std::string> ColumnKeysOf(std::vector<std::string> names) {
   for (std::string& name : names) name = ColumnKey(name);
   return names;
+}
+
+// A file of refused rows has only words for what a workbook showed by its formatting. A column before them names a cell's text.
+void AddMarksOfWorkbook(const std::string& reasons, std::vector<Refusal>& warnings) {
+  using enum identity::RejectCode;
+  for (const identity::RejectCode mark : {kStruckRow, kHiddenRow, kMarkedRow}) {
+    const size_t at = reasons.find(identity::ReasonSentence(mark));
+    if (at != std::string::npos && !reasons.substr(0, at).ends_with(": ")) warnings.push_back({0, "", mark});
+  }
 }
 
 bool ExpectsYearFirst(const FieldMapping& field) {
@@ -302,6 +312,8 @@ void RecordReader::ReadRow(const TableRow& cells, RowInWork& row) const {
   row.refusals_of_cells_ = row.refusals.size();
   RefuseFutureDates(mapping_, options_.today, record, row);
   warnings_->OfRow(cells, row.warnings);
+  if (table_->header().fields.front().starts_with(kReasonsSign))
+    AddMarksOfWorkbook(cells.fields.front(), row.warnings);
   NameDoubtedSlots(mapping_, row.warnings);
   TakeFingerprints(record, row);
   TakePersonalNumbers(record, row);

@@ -35,7 +35,6 @@ bool IsWordForNone(ByteView text) {
                                             "TBD",
                                             "ILLEGIBLE",
                                             "MISSING",
-                                            "PENDING",
                                             "REDACTED",
                                             "UNKOWN",
                                             "UNNAMED",

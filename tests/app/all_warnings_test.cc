@@ -46,7 +46,8 @@ const ReasonNames kReasonsOfNoValue = ReasonsIn(
     "replaced_document_valid restricted_again same_person statuses_not_applied statuses_not_read "
     "kCaseVisaMayHaveEnded kCaseEndedElsewhere "
     // They are about the mapping or the queue.
-    "former_source no_keep_years retention_not_extended short_retention question_ended question_waits");
+    "former_source no_keep_years retention_not_extended short_retention question_ended question_waits "
+    "older_table");
 
 class AllWarnings : public NightlyJobs {
  protected:
@@ -234,6 +235,14 @@ TEST_F(AllWarnings, AWarningWithoutACodeIsListedAsBeingAboutNoAttestedValue) {
     ++count;
   }
   EXPECT_GT(count, 20U);
+}
+
+TEST_F(AllWarnings, AStruckRowIsHeldInTheFileOfRefusedRowsToo) {
+  PublishTable job = JobOf({"struck_row",
+                            {Birth({{"family_name", "Njeri"}})},
+                            InWorkbook({{"<t>Njeri</t>", "<r><rPr><strike/></rPr><t>Njeri</t></r>"}})});
+  job.file = Do(job).refused_file;
+  EXPECT_EQ(ReasonsOf(Do(job).doubts), "struck_row");
 }
 
 TEST_F(AllWarnings, EachDoubtHoldsItsRowsUntilAPersonCallsThemReal) {

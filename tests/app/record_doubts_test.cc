@@ -212,8 +212,10 @@ TEST_F(RecordDoubts, ACheckAsksOnceAboutEachPublishedDoubtUntilItIsMended) {
   AddUnasked(papers);
   EXPECT_TRUE(Says(Do(CheckRecords()), {{"opened", 6}, {"doubtful", 6}}));
   const std::vector<ShownCase> cases = Do(ListCases()).cases;
-  EXPECT_THAT(cases.at(0).sentence, HasSubstr("(family_name: looks_like_none)"));
-  Do(DecideCase{cases.at(0).id, "keep-valid"});
+  const auto null = std::ranges::find_if(
+      cases, [](const ShownCase& one) { return one.sentence.contains("(family_name: looks_like_none)"); });
+  ASSERT_NE(null, cases.end());
+  Do(DecideCase{null->id, "keep-valid"});
   Do(CorrectRecord{The(papers[0]), {"given_name=Ada"}});
   Do(CorrectRecord{The(papers[1]), {"birth_place=Tak"}});
   Do(SuspendRecord{The(papers[2])});

@@ -168,11 +168,13 @@ class ClerkCalls(notices_test.Offices):
 
     def test_a_call_accepts_a_doubt_by_name(self):
         self.serve()
-        record = {'type': 'birth', 'attributes': {**ANH, 'registration_number': 'B2', 'registration_date': '2024-08-20', 'birth_place': 'NULL'}}
+        attributes = {**ANH, 'registration_number': 'B2', 'registration_date': '2024-08-20', 'birth_place': 'NULL'}
+        record = {'type': 'birth', 'attributes': attributes}
         correction = {'attestationNumber': self.birth, 'attributes': {'birth_place': 'NULL'}}
         for route, request, accepting in ('publish', {'record': record}, record), ('correct', correction, correction):
             problem, = json.loads(self.served.ask('/v1/' + route, request)[1])['problems']
-            self.assertEqual((problem['attribute'], problem['reason'], problem['isDoubt']), ('birth_place', 'looks_like_none', True))
+            self.assertEqual((problem['attribute'], problem['reason'], problem['isDoubt']),
+                             ('birth_place', 'looks_like_none', True))
             accepting['acceptDoubts'] = ['birth_place:looks_like_none']
             self.assertEqual(self.call(route, certificate={'withoutPdf': True}, **request)['outcome'], 'OUTCOME_DONE')
 

@@ -97,17 +97,17 @@ class Records(unittest.TestCase):
                          '7/24,26/05/2024,Maria dos Santos,F,20/05/2024,Ana dos Santos,SP\n'
                          '8/24,26/05/2024,Jo?o Lima,M,21/05/2024,Eva Lima,SP\nTotal: 2\n')
         publish = ('publish', table, '--profile', self.registrar)
-        code, seen = at_terminal(NEW_SOURCE + 'no', *publish)
+        code, seen = at_terminal(NEW_SOURCE + 'real\nno', *publish)
         self.assertEqual((code, len(self.do('list')['records'])), (2, 20), seen)
-        self.assertRegex(seen, r'(?s) Name +Maria dos Santos.* Name +Ana dos Santos.*Not used: UF.*No unused column says'
-                               r'.*Please look at this.*line 3.*is a sum.*Publish the 2 good rows\?')
+        self.assertRegex(seen, r'(?s)line 3, 8/24.* Name +Maria dos Santos.* Name +Ana dos Santos.*Not used: UF'
+                               r'.*No unused column says.*is a sum.*Publish the 2 good rows\?')
         self.assertFalse(table.with_suffix('.mapping.toml').exists(), 'refused guesses must not be used again')
         at_terminal(NEW_SOURCE, *publish, '--check')
         code, seen = at_terminal('', *publish, '--mapping', table.with_suffix('.mapping.toml'))
         self.assertEqual(code, 2, seen)
         self.assertIn('add --skip-bad', seen)
-        code, seen = at_terminal('yes', *publish)
-        self.assertEqual((code, seen.count('Please look at this'), seen.count('✗')), (0, 1, 0), seen)
+        code, seen = at_terminal('real\nyes', *publish)
+        self.assertEqual((code, seen.count('seem to be lost'), seen.count('✗')), (0, 1, 0), seen)
         self.assertIn('Published 2 records.', seen)
         # A row that may be another person's waits for a clerk, and does not stop the new one.
         table.write_text(table.read_text().replace('Maria dos Santos,F,20', 'Rita Costa,F,19')

@@ -14,10 +14,8 @@
 #include "cli/doubts.h"
 #include "cli/replies.h"
 #include "files/atomic_file.h"
-#include "office/publish/file_source.h"
 #include "office/rules/admit.h"
 #include "office/waiting/mended_table.h"
-#include "tables/importer.h"
 
 namespace symbolon::cli {
 namespace {
@@ -292,23 +290,6 @@ absl::StatusOr<office::MendedCells> ReadMendedCells(const std::string& file) {
   return cells;
 }
 
-// A CSV copy would lose these marks, and their doubts with them. The file alone decides, because an answer may hide a doubt.
-absl::StatusOr<bool> HasFormattedRows(const std::string& file, const office::Mapping& mapping) {
-  ASSIGN_OR_RETURN(const auto source, office::FileSource::Open(file));
-  ASSIGN_OR_RETURN(const auto table, office::OpenTableFor(mapping, source->AsTable()));
-  if (!table->is_workbook()) return false;
-  for (office::TableRow row;;) {
-    ASSIGN_OR_RETURN(const bool more, table->Next(row));
-    if (!more) break;
-    if (row.doubt || row.has_note || !row.in_legacy_font.empty() ||
-        std::ranges::any_of(row.colours, [](uint32_t colour) { return colour != 0; }))
-      return true;
-  }
-  return std::ranges::any_of(table->merged(), [&](const office::MergedCells& range) {
-    return range.first_line > table->header().line;
-  });
-}
-
 absl::StatusOr<ExitCode> RunMend(const Console& console, const MendOptions& o) {
   for (const std::string& written : {o.out, o.changes}) {
     if (std::error_code error; std::filesystem::equivalent(written, o.file, error))
@@ -317,16 +298,6 @@ absl::StatusOr<ExitCode> RunMend(const Console& console, const MendOptions& o) {
   ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(o.mapping, office::kMaxMappingBytes));
   ASSIGN_OR_RETURN(const office::Mapping mapping, office::ParseMapping(text, o.mapping));
   ASSIGN_OR_RETURN(const office::MendedCells cells, ReadMendedCells(o.cells));
-  // A pipe can be read only once, and is never a workbook.
-  if (std::error_code error; std::filesystem::is_regular_file(o.file, error)) {
-    ASSIGN_OR_RETURN(const bool is_formatted, HasFormattedRows(o.file, mapping));
-    if (is_formatted) {
-      return WithReason(absl::FailedPreconditionError("this workbook has struck, hidden, merged or coloured "
-                                                      "rows, comments or legacy fonts, which a copy "
-                                                      "would lose: correct the cells in the spreadsheet"),
-                        "formatted_workbook");
-    }
-  }
   ASSIGN_OR_RETURN(const office::MendedTable mended, office::MendTable(o.file, mapping, cells));
   if (!o.out.empty()) RETURN_IF_ERROR(files::WriteFileAtomically(o.out, mended.copy, 0600));
   if (!o.changes.empty()) RETURN_IF_ERROR(files::WriteFileAtomically(o.changes, mended.changes, 0600));

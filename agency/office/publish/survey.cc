@@ -525,7 +525,9 @@ absl::Status WriteBadRows(const std::string& file, const Mapping& mapping, const
       ASSIGN_OR_RETURN(const bool more, table->Next(row));
       if (!more) return absl::FailedPreconditionError("the file changed while it was being read; run again");
     }
-    add(bad.reasons, row.fields);
+    // A CSV file has no struck or hidden rows, so its reader takes that doubt from the reasons.
+    const std::string doubt = row.doubt ? std::string(identity::ReasonSentence(*row.doubt)) + " " : "";
+    add(bad.reasons.contains(doubt) ? bad.reasons : doubt + bad.reasons, row.fields);
   }
   return files::WriteFileAtomically(out, text, 0600);
 }

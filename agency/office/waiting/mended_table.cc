@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
@@ -33,6 +34,22 @@ std::string DateAsText(const FieldMapping& field, const std::string& date) {
     if (read.ok() && *read == *meant) return text;
   }
   return kSpoiltCell;
+}
+
+// A CSV copy would lose these marks, and their doubts with them. The file alone decides, because an answer may hide a doubt.
+absl::StatusOr<bool> HasFormattedRows(const std::string& file, const Mapping& mapping) {
+  ASSIGN_OR_RETURN(const auto source, FileSource::Open(file));
+  ASSIGN_OR_RETURN(const auto table, OpenTableFor(mapping, source->AsTable()));
+  if (!table->is_workbook()) return false;
+  for (TableRow row;;) {
+    ASSIGN_OR_RETURN(const bool more, table->Next(row));
+    if (!more) break;
+    if (row.doubt || row.has_note || !row.in_legacy_font.empty() ||
+        std::ranges::any_of(row.colours, [](uint32_t colour) { return colour != 0; }))
+      return true;
+  }
+  return std::ranges::any_of(
+      table->merged(), [&](const MergedCells& range) { return range.first_line > table->header().line; });
 }
 
 // By the position of the column; null where no field reads it.
@@ -71,6 +88,16 @@ absl::Status NoSuchCell(uint64_t line) {
 
 absl::StatusOr<MendedTable> MendTable(const std::string& file, const Mapping& mapping,
                                       const MendedCells& cells) {
+  // A pipe can be read only once, and is never a workbook.
+  if (std::error_code error; std::filesystem::is_regular_file(file, error)) {
+    ASSIGN_OR_RETURN(const bool is_formatted, HasFormattedRows(file, mapping));
+    if (is_formatted) {
+      return WithReason(absl::FailedPreconditionError("this workbook has struck, hidden, merged or coloured "
+                                                      "rows, comments or legacy fonts, which a copy "
+                                                      "would lose: correct the cells in the spreadsheet"),
+                        "formatted_workbook");
+    }
+  }
   ASSIGN_OR_RETURN(const auto source, FileSource::Open(file));
   ASSIGN_OR_RETURN(const auto table, OpenTableFor(mapping, source->AsTable()));
   const char delimiter = table->delimiter();
