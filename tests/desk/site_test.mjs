@@ -141,23 +141,23 @@ const rowsOn = async (page) => (await page.locator('.answers tbody tr').allInner
 test('the desk and the page account for every page of every file, and the worst counts', async () => {
   execFileSync('pdfunite', [pdf, blankPdf('blank.pdf', 1), revokedPdf, file('family.pdf')], { stdio: 'pipe' });
   const huge = written('huge.svg', '<svg xmlns="http://www.w3.org/2000/svg" width="20000" height="20000"/>');
-  for (const address of [(await publishSite('family')).address, desk.address]) {
+  for (const [address, count] of [[(await publishSite('family')).address, '1 of 4 are valid'], [desk.address, '1 of 4 checks passed']]) {
     const page = await open(address, PHONE);
     await page.setInputFiles('.ask input[type=file]', [file('family.pdf'), huge]);
-    await page.locator('.not_verified').getByRole('heading', { name: '1 of 4 are valid' }).waitFor();
+    await page.locator('.not_verified').getByRole('heading', { name: count }).waitFor();
     assert.match(await rowsOn(page), /^Not valid.*page 3.*\nNot readable.*page 2\nNot readable.*too many pixels.*huge.svg\nValid.*page 1/);
     await checkAccess(page);
     await page.getByRole('button', { name: 'Details: family.pdf, page 1' }).click();
-    assert.match(await page.locator('main').innerText(), /1 of 4 are valid[^]*Valid\s+Birth certificate[^]*JAIDEE/);
+    assert.match(await page.locator('main').innerText(), new RegExp(`${count}[^]*Valid\\s+Birth certificate[^]*JAIDEE`));
     await page.getByRole('button', { name: 'Back to the results' }).click();
-    assert.match(await verdictOn(page), /^1 of 4 are valid/);
+    assert.match(await verdictOn(page), new RegExp(`^${count}`));
   }
 });
 
 longTest('pages beyond the limit are amber and named', async () => {
   const page = await open(desk.address, PHONE);
   await page.setInputFiles('.ask input[type=file]', [pdf, blankPdf('long.pdf', 203)]);
-  await page.locator('.not_checked').getByRole('heading', { name: '1 of 204 are valid' }).waitFor();
+  await page.locator('.not_checked').getByRole('heading', { name: '1 of 204 checks passed' }).waitFor();
   assert.match(await rowsOn(page), /^Cannot be checked here Only the first 200 .*long.pdf, page 201–203\n/);
 });
 

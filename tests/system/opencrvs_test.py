@@ -208,7 +208,9 @@ class Registry(WithRegistry):
 
     def test_a_revocation_suspends_until_it_is_undone(self):
         self.registrar.write_text(self.registrar.read_text().replace('https://registry.example/status', open_web_port(self.net) + '/statuslists'))
+        self.kill()
         self.configure('ignore_actions = ["ISSUE_CERTIFIED_COPY"]')
+        self.start_registry()
         numbers = plain, by_hand, rejected, late, unseen = 'QWKZHTRMBXPA', 'A1', 'A2', 'A3', 'A4'
         events = {number: self.crvs.register(number, BIRTH) for number in numbers[:4]}
         self.settle()
