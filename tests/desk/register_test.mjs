@@ -125,7 +125,6 @@ test('nothing is published before each question is answered', async () => {
     ['“03/04/2024” means', '4 March 2024 (month first)'],
     ['“M” means', 'Male'],
     ['“V” means', 'Female'],
-    ['“Null” means', 'A real value: publish it as it is'],
     ['“Martian” means', 'A mistake: leave these rows out'],
   ];
   for (const [i, [question, label]] of answers.entries()) {

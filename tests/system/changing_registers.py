@@ -28,6 +28,11 @@ class Rates:
 
 
 @functools.cache
+def plausible(birthday):
+    """The first day of Unix is a doubt, which would hold its row."""
+    return '1970-01-02' if birthday in ('1969-12-31', '1970-01-01') else birthday
+
+
 def day_before(days):
     return str(datetime.date.today() - datetime.timedelta(days))
 
@@ -49,7 +54,7 @@ class Register:
 
     def person(self, prefix=''):
         return {f'{prefix}family_name': self.name(), f'{prefix}given_name': self.name(), f'{prefix}sex': self.dice.choice('FM'),
-                f'{prefix}birth_date': day_before(self.dice.randrange(9_000, 28_000))}
+                f'{prefix}birth_date': plausible(day_before(self.dice.randrange(9_000, 28_000)))}
 
     def number(self):
         return {self.KEY: f'A{next(self.numbers)}', 'Status': VALID}

@@ -302,7 +302,7 @@ class Abroad(Offices):
         # The deaths above have shown this person with a refugee's nationality.
         self.add(THA, 'death', 'D19', **others)
         self.assertEqual(self.release('D19', STATEMENT).json['error']['reason'], 'protected_person')
-        others = {'given_name': 'Van Hung', 'birth_date': '1970-01-01'}
+        others = {'given_name': 'Van Hung', 'birth_date': '1970-03-04'}
         self.add(THA, 'death', 'D20', **others)
         self.must(THA, 'notices', 'withhold', 'D20', '--to', VNM)
         self.must(THA, 'records', 'correct', 'D20', '--set', 'death_date=2024-08-18', '--yes')

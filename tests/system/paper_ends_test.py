@@ -105,7 +105,7 @@ class PaperEnds(unittest.TestCase):
         # Only a correction by hand, or an earlier release, gives a record a date that its zone lacks.
         lifelong = publish(self.net, travel_document('P2', '<<<<<<', expiry_date='<<<<<<'))
         corrected = self.net.must('records', 'correct', '--attestation', lifelong, '--set', 'expiry_date=2020-01-01', '--yes',
-                                  '--profile', self.net.profile(THA, 'registrar'))
+                                  '--accept-doubt', 'mrz_contradicts_row', '--profile', self.net.profile(THA, 'registrar'))
         held = pathlib.Path(self.net.credential(THA, '--attestation', corrected['attestation_number']))
         self.assertEqual(self.show(held, 'mrz'), (['expiry_date'], 'record_expired'))
         self.assertEqual(self.show(held, 'mrz', '--withhold-end'), ([], 'expiry_not_disclosed'))

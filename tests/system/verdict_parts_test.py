@@ -48,8 +48,9 @@ class VerdictParts(ChipMaker, unittest.TestCase):
                 passports.append(f'{name},{lines[:44]} {lines[45:]},{lines[66:72]},{sod.hex()}')
             first_year = 2060 if name == EARLY else 2025
             visas.append(f'V{name},{name},,1980-01-02,F,VNM,VNM,{name},{first_year}-01-15,2061-01-14,single,9')
-        for rows, mapping in (passports, self.file('m.toml', MAPPING.encode())), (visas, SAMPLES / 'visas_vnm.mapping.toml'):
-            published = net.publish(VNM, self.file('rows.csv', '\n'.join(rows).encode()), mapping, '--yes')
+        for rows, text in (passports, MAPPING), (visas, (SAMPLES / 'visas_vnm.mapping.toml').read_text()):
+            mapping = self.file('m.toml', f'{text}\n[doubts]\nempty_column = "real"\n'.encode())  # Nobody has a given name.
+            published = net.publish(VNM, self.file('rows.csv', '\n'.join([*rows, '']).encode()), mapping, '--yes')
             self.assertEqual(published.code, 0, published.out)
         for name in TRAVELLERS:
             net.credential(VNM, f'V{name}', '--as', 'vds-nc').rename(self.folder / f'{name}.visa')
