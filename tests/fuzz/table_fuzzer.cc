@@ -57,7 +57,7 @@ void ReadAllRows(const office::Mapping& mapping, const std::string& file) {
     watch->See(row.cells, row.place, true);
   }
   if (watch) watch->Finish();
-  reader->Doubts();
+  reader->MisreadColumns();
   reader->Warnings().IgnoreError();
 }
 
