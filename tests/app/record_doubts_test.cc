@@ -98,10 +98,10 @@ TEST_F(RecordDoubts, AFormAndACorrectionRefuseEachDoubtOfASingleValue) {
     AddRecord form = Insisting(Paper().With({{name, value}}));
     for (const bool is_dry_run : {true, false}) {
       form.check = is_dry_run;
-      EXPECT_EQ(DoubtsIn(Do(form).refusals), name + ":" + reason);
+      EXPECT_EQ(DoubtsIn(Do(form).refusals), fmt::format("{}:{}", name, reason));
     }
-    const std::vector<std::string> set = {name + "=" + value};
-    EXPECT_EQ(DoubtsIn(Do(CheckCorrection{Select(sound), set}).refusals), name + ":" + reason);
+    const std::vector<std::string> set = {fmt::format("{}={}", name, value)};
+    EXPECT_EQ(DoubtsIn(Do(CheckCorrection{Select(sound), set}).refusals), fmt::format("{}:{}", name, reason));
     EXPECT_EQ(Outcome(CorrectRecord{The(sound), set, {}, false, "valid"}), reason);
   }
   EXPECT_EQ(OpenCases(), 0U);

@@ -60,7 +60,7 @@ absl::StatusOr<TableSample> ReadSampleOfOffice(const TableFile& file, const Prop
   ASSIGN_OR_RETURN(TableSample table, ReadTableSample(file, options.answers));
   const Question* const question = UnansweredEncoding(table.questions);
   if (question == nullptr) return table;
-  const absl::Status needed = EncodingNeeded(*question);
+  absl::Status needed = EncodingNeeded(*question);
 
   const std::vector<Remembered> all = AllRemembered(remembered);
   const auto of_source = std::ranges::find_if(all, [&](const Remembered& one) {
