@@ -129,7 +129,8 @@ class Moving(State):
         self.add(birth('B-770011'))
         self.share()
         name = "O'Neilsson\"); DROP TABLE records; --"
-        self.assertEqual(self.add(birth('B-880022', name, birth_date='2021-03-17'), '--office=N1', '--accept-doubt=sign_in_name').code, 0)
+        odd = birth('B-880022', name, birth_date='2021-03-17')
+        self.assertEqual(self.add(odd, '--office=N1', '--accept-doubt=sign_in_name').code, 0)
         self.must('clerk', 'import', self.file('clerks.csv', 'name,office\nsomchai,N1\n'), '--out', self.net.folder / 'handout')
         self.must('records', 'suspend', 'B-880022', '--reason', 'told by Farida', '--yes')
         self.assertEqual(self.must('records', 'show', 'B-880022')['attributes']['given_name'], name)
