@@ -9,6 +9,7 @@
 #include "app/core/operation.h"
 #include "app/core/record_view.h"
 #include "app/tasks/queue.h"
+#include "office/model/table_outcome.h"
 #include "office/model/waiting_changes.h"
 
 namespace symbolon::app {
