@@ -154,6 +154,20 @@ TEST_F(Morning, OneAnswerSuspendsTheReplacedDocumentsThatAreStillInForce) {
   EXPECT_EQ(Queue(), "");
 }
 
+TEST_F(Morning, AnApprovalSuspendsNoReplacedDocumentThatItHasNotShown) {
+  const Paper other = Born("Lim, Ramon"), lost = FirstPassportOf(other);
+  Do(Job("Passports", {old_, lost}));
+  Do(SuspendRecord{The(lost)}, "lost");
+  Do(Job("Passports", {old_, renewed_, lost, Replacing(lost, other)}));
+  DemandApproval("suspend");
+  const DecideCase answer{OnlyCase("replaced_documents").id, "suspend-replaced"};
+  EXPECT_EQ(ReasonOf(AsClerk("ana", answer).status()), "approval_needed");
+  ASSERT_TRUE(AsClerk("ben", ApproveRequest{OnlyRequest().request, true}).ok());
+  ASSERT_TRUE(AsClerk("ben", ReinstateRecord{The(lost)}).ok());
+  EXPECT_EQ(ReasonOf(AsClerk("ana", answer).status()), "approval_needed");
+  EXPECT_EQ(Status(lost), "valid");
+}
+
 TEST_F(Morning, AReplacedDocumentIsNoTaskIfItHasExpiredOrAClerkKeepsIt) {
   const Paper card = holder_.Card("2010-01-10", "2020-01-10").With({{"replaces_document_number", ""}});
   Do(Job("Cards", {card}));

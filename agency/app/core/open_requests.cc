@@ -54,7 +54,7 @@ bool WouldSettle(const office::ApprovalRequest& request, const office::Case& one
   if (one.row) return PublishesHeldRow(request, one);
   if (one.reason == office::kCasePastLimit || one.reason == office::kCaseReplacedDocuments ||
       one.reason == office::kCaseReturnedRow)
-    return office::AnswersQuestionOfSource(request.intent, one.id);
+    return office::AnswersQuestion(request.intent, one);
   const office::Intent& intent = request.intent;
   if (!intent.records.Has(one.record) &&
       (!office::IsDuplicateCase(one.id) || !intent.records.Has(one.against)))

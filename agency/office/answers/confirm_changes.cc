@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
 
 #include "base/status_macros.h"
 #include "office/admission/admitter.h"
@@ -29,7 +30,7 @@ absl::StatusOr<Intent> IntentOfConfirmation(Vault& vault, const Case& question) 
                            {Act::kRevoke, waiting.revocations},
                            {Act::kReinstate, waiting.reinstatements}},
                 .shown = waiting.Sentences(),
-                .content = ContentOfAnswer(question.id, Case::kAccepted)};
+                .content = ContentOfAnswer(question, Case::kAccepted)};
   if (waiting.suspensions > 0) intent.counts[Act::kSuspend] = waiting.suspensions;
   std::vector<RecordId> ids;
   for (const auto& [act, id, row] : changes.examples) {
@@ -180,7 +181,7 @@ absl::Status DiscardChanges(Registrar& registrar, Vault& vault, const Case& ques
       .shown = {fmt::format(
           "The table of the source \"{}\" was wrong, so its provisional suspensions are lifted.",
           question.source)},
-      .content = ContentOfAnswer(question.id, Case::kDismissed)};
+      .content = ContentOfAnswer(question, Case::kDismissed)};
   return AnswerWithStatuses(registrar, vault, question, intent, statuses, [&] {
     return SettleRows(vault, question, Case::kDismissed, [](RunMemory& settled, RowChange& row) {
       // What is lifted leaves room for the sound table's own suspensions.
@@ -194,15 +195,19 @@ absl::Status DiscardChanges(Registrar& registrar, Vault& vault, const Case& ques
 }
 
 // A case never changes, and its id is never used again.
-Bytes ContentOfAnswer(uint64_t case_id, Case::State answer) {
-  return fmt::format("{} {}{}", kCasePastLimit, case_id, answer == Case::kAccepted ? "" : " dismissed");
+Bytes ContentOfAnswer(const Case& question, Case::State answer) {
+  return fmt::format("{} {}{}", question.reason, question.id, answer == Case::kAccepted ? "" : " dismissed");
 }
 
-bool AnswersQuestionOfSource(const Intent& intent, uint64_t case_id) {
-  if (intent.act != Act::kPublish) return false;
-  if (case_id == 0) return intent.content.starts_with(kCasePastLimit);
-  return intent.content == ContentOfAnswer(case_id, Case::kAccepted) ||
-         intent.content == ContentOfAnswer(case_id, Case::kDismissed);
+bool AnswersQuestionOfSource(const Intent& intent) {
+  return intent.act == Act::kPublish &&
+         std::ranges::any_of(std::array{kCasePastLimit, kCaseReplacedDocuments, kCaseReturnedRow},
+                             [&](const char* reason) { return intent.content.starts_with(reason); });
+}
+
+bool AnswersQuestion(const Intent& intent, const Case& question) {
+  return intent.act == Act::kPublish && (intent.content == ContentOfAnswer(question, Case::kAccepted) ||
+                                         intent.content == ContentOfAnswer(question, Case::kDismissed));
 }
 
 }  // namespace symbolon::office

@@ -36,9 +36,10 @@ absl::Status KeepPublishedValues(Vault& vault, const Case& question, const std::
 // "The table was wrong." Its rows are forgotten, and its provisional suspensions are lifted.
 absl::Status DiscardChanges(Registrar& registrar, Vault& vault, const Case& question);
 
-// Tells whether this is the intent of an answer to that case about a source, or with the id 0, to any.
-bool AnswersQuestionOfSource(const Intent& intent, uint64_t case_id = 0);
+// These tell whether the intent is that of an answer to any case about a source, or to this one.
+bool AnswersQuestionOfSource(const Intent& intent);
+bool AnswersQuestion(const Intent& intent, const Case& question);
 // Returns the Intent::content of an answer to a case about a source.
-Bytes ContentOfAnswer(uint64_t case_id, Case::State answer);
+Bytes ContentOfAnswer(const Case& question, Case::State answer);
 
 }  // namespace symbolon::office

@@ -41,7 +41,7 @@ absl::Status AnswerReplacedDocuments(Registrar& registrar, Vault& vault, const C
       .counts = {{Act::kSuspend, ids.size()}},
       .records = IdRanges::Of(ids),
       .shown = {fmt::format("The source \"{}\" has published renewals of these documents.", question.source)},
-      .content = ContentOfAnswer(question.id, answer)};
+      .content = ContentOfAnswer(question, answer)};
   return Executor(registrar).ApplyInSteps(intent, [&](const ApplyStep& step) {
     for (size_t first = 0; first < ids.size(); first += ledger::kMaxStatusChanges) {
       StatusDecisions statuses;
@@ -61,7 +61,7 @@ absl::Status LiftReturnedRow(Registrar& registrar, Vault& vault, const Case& que
                       .records = IdRanges::Span(question.record, 1),
                       .shown = {fmt::format("The source \"{}\" sends all parts of its list within {} days.",
                                             question.source, days)},
-                      .content = ContentOfAnswer(question.id, Case::kAccepted)};
+                      .content = ContentOfAnswer(question, Case::kAccepted)};
   const auto note_days = [&](RunMemory& memory) {
     memory.parts_days = days;
     // The clerk has decided against this row, so its next repetition asks nothing.

@@ -32,7 +32,7 @@ bool HasLine(const Intent& intent, std::string_view prefix) {
 // `records` and `content` already fix the people and values that the lines of a table or an undo describe.
 Intent BindingOf(const Intent& intent, const std::vector<std::string_view>& ignored) {
   Intent bound = intent;
-  // A case about a source fixes its rows. A repeated table renews their examples, and may suspend some provisionally.
+  // The case of a held table fixes its rows. A repeated table renews their examples, and may suspend some provisionally.
   if (intent.act == Act::kPublish && intent.content.starts_with(kCasePastLimit)) {
     bound.records = {};
     bound.counts.clear();
