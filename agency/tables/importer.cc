@@ -1,5 +1,6 @@
 #include "tables/importer.h"
 
+#include <absl/strings/ascii.h>
 #include <fmt/format.h>
 #include <sodium.h>
 
@@ -524,7 +525,7 @@ std::string RecordReader::TextOf(const TableRow& cells, const FieldMapping* fiel
   for (const std::string& column : field != nullptr ? field->columns : std::vector<std::string>()) {
     const auto at = positions_.find(column);
     if (at == positions_.end() || at->second >= cells.fields.size()) continue;
-    const std::string& cell = cells.fields[at->second];
+    const std::string cell(absl::StripAsciiWhitespace(cells.fields[at->second]));
     if (!text.empty() && !cell.empty()) text += field->join;
     text += cell;
   }

@@ -186,6 +186,12 @@ ZoneDifferences CompareWithZone(const identity::Record& record) {
     names += check(
         name, [&](const Bytes& v) { return !SharesComponent(v, zone.name); }, found.doubtful);
   if (found.doubtful.size() == names) found.contradicted.swap(found.doubtful);
+  // A lost family name leaves the given name as the only one, which the zone has too.
+  const ByteView single = record.Get("given_name_latin").empty() ? record.Get("family_name_latin") : "";
+  const std::string primary = zone.name.substr(0, zone.name.find("<<"));
+  if (!single.empty() && !primary.empty() && found.contradicted.empty() &&
+      !SharesComponent(Bytes(single), primary))
+    found.doubtful.push_back(identity::FindSlot(*record.type, "family_name_latin"));
   std::vector<const identity::Slot*>& list = found.contradicted;
   check(
       "birth_date", [&](const Bytes& v) { return ZoneHasOtherDate(zone.birth, v); }, list);

@@ -107,6 +107,11 @@ TEST_F(RecordDoubts, AFormAndACorrectionRefuseEachDoubtOfASingleValue) {
   EXPECT_EQ(OpenCases(), 0U);
 }
 
+TEST_F(RecordDoubts, APassportThatLacksTheFamilyNameOfItsZoneIsInDoubt) {
+  EXPECT_THAT(ReasonsOf(Do(Form(Paper().Passport().Without({"family_name"}))).refusals),
+              HasSubstr("name_not_in_mrz"));
+}
+
 TEST_F(RecordDoubts, ARequestAcceptsOnlyTheDoubtsThatItNames) {
   const Paper paper = Paper().With({{"family_name", "NULL"}, {"father_family_name", "NULL"}});
   const auto refused = Do(Accepting(paper, {"family_name:looks_like_none", "ditto_mark"}));

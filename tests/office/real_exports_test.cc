@@ -155,6 +155,11 @@ TEST_F(RealExport, NullMayBeAName) {
   EXPECT_THAT(Warnings(), ElementsAre("3 Surname no_family_name"));
 }
 
+TEST_F(RealExport, NoGuessMakesAGivenNameTheOnlyName) {
+  Propose(BirthsWith(kSurnameColumn, {"Moyo", "NULL", "details not available"}));
+  EXPECT_THAT(Warnings(), ElementsAre("3 Surname looks_like_none", "4 Surname looks_like_none"));
+}
+
 TEST_F(RealExport, DatabasesHaveTheirOwnWordsForNone) {
   const std::string table =
       "Entry No.,Registered on,Surname,First name,Middle name,Sex,Date of birth,Father's surname\n"

@@ -161,7 +161,7 @@ void PeopleTable::Use(ProposedField field, const Proposal& proposal, bool is_gue
     if (question.open && NeedsAnswer(question, is_guessed)) questions_.push_back(question);
     // NA may be a name, so it stays until somebody says otherwise.
     if (question.open && question.kind == Question::Kind::kNone &&
-        std::erase(field.placeholders, question.text) > 0)
+        (std::erase(field.placeholders, question.text) > 0 || question.is_left_to_doubt))
       reader_.Warn(fmt::format("{} If so, add --answer '{}=yes'", question.Sentence(false), question.id));
   }
   Source& source = sources_.emplace_back(Source{std::move(field)});

@@ -50,6 +50,13 @@ bool IsDoubtedAsNone(const std::string& text, const ProposedField& field) {
          DoubtOfWords(text, is_name) == identity::RejectCode::kLooksLikeNone;
 }
 
+// A relative's name is not meant.
+bool IsOwnName(const identity::Slot& slot) {
+  const std::string_view name =
+      slot.name.starts_with("party_") ? slot.name.substr(sizeof "party_1") : slot.name;
+  return name == "family_name" || name == "given_name";
+}
+
 // The first and last days of a program's calendar are in nobody's life.
 bool IsEndOfTime(const std::string& text) {
   return std::ranges::any_of(std::initializer_list<const char*>{"0001", "1753", "9999"},
@@ -223,7 +230,12 @@ absl::Status AskAboutPlaceholders(const std::vector<Question>& questions, const 
     if (asker == nullptr) continue;
     std::erase(proposal.placeholders, question.text);
     Question asked = question;
-    asked.is_left_to_doubt |= !is_none && IsDoubtedAsNone(question.text, *asker);
+    // Without this name, the person's other one would be attested as their only name. So a guess is not enough.
+    if (question.open && IsOwnName(*asker->slot) && IsDoubtedAsNone(question.text, *asker)) {
+      asked.answer = "no";
+      std::erase(asker->placeholders, question.text);
+    }
+    asked.is_left_to_doubt |= asked.answer == "no" && IsDoubtedAsNone(question.text, *asker);
     proposal.Ask(std::move(asked), *asker);
   }
   for (ProposedField& field : proposal.fields) {
