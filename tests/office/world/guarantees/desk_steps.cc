@@ -124,9 +124,10 @@ void AnswerCase(Town& town) {
   // The record may have changed so much that the row no longer fits.
   const bool is_done = town.stage.Try(office, answer, ground).ok();
   if (is_done && accepts) return town.judge->SeeAfterAccepting(one.id, town.Look());
-  if (is_done) town.judge->NoteDismissal(one.id, ground);
+  const View now = town.Look();
+  if (is_done) town.judge->NoteDismissal(one.id, ground, now);
   const int record = town.judge->view().cases.at(one.id).record;
-  town.judge->SeeAfterClerk(town.Look());
+  town.judge->SeeAfterClerk(now);
   if (record >= 0 && town.OneIn(2)) ExportAgain(town, town.entries[record]);
 }
 

@@ -62,8 +62,10 @@ void Judge::NoteDuplicate(int duplicate, int survivor) {
   }
 }
 
-void Judge::NoteDismissal(uint64_t id, const std::string& ground) {
+void Judge::NoteDismissal(uint64_t id, const std::string& ground, const View& now) {
   const OpenCase& open = view_.cases.at(id);
+  half_answered_.erase(id);
+  if (open.reason == "duplicate" && now.cases.contains(id)) half_answered_.insert(id);
   if (open.record < 0) return;
   Decisions& decided = decisions_[open.record];
   decided.dismissed.insert(open);
@@ -255,6 +257,7 @@ bool Judge::NewlySuspendsDuplicateOf(const Job& job, int survivor) const {
 
 void Judge::CheckNewCases(const Job& job, const View& now) {
   for (const auto& [id, open] : now.cases) {
+    if (half_answered_.contains(id)) continue;
     // No clerk has dismissed this suspension.
     if (open.reason == "duplicate_ended" && NewlySuspendsDuplicateOf(job, open.record)) continue;
     if (open.record < 0 || (view_.cases.contains(id) && view_.cases.at(id) == open)) continue;

@@ -89,7 +89,7 @@ class Judge {
   }
   void NoteReturn(int record);
   void NoteDuplicate(int duplicate, int survivor);
-  void NoteDismissal(uint64_t id, const std::string& ground);
+  void NoteDismissal(uint64_t id, const std::string& ground, const View& now);
 
   void SeeAfterClerk(const View& now);
   // Only these two answers change a record's status.
@@ -137,6 +137,8 @@ class Judge {
   View view_;  // before the act that is being judged
   std::vector<Decisions> decisions_;
   std::map<uint64_t, Question> questions_;  // by case
+  // Each of two offices answers for its own record of a pair. One of them has yet to answer these cases.
+  std::set<uint64_t> half_answered_;
   LimitJudge limits_;
   Reached& reached_;
 };
