@@ -124,7 +124,7 @@ std::string TrainingPlan() {
        agency("PHL-PSA", "Philippine Statistics Authority",
               {"birth", "death", "marriage", "identity_document"}),
        agency("VNM-XNC", "Immigration Department", {"travel_document"}),
-       agency("UNHCR-REG", "UNHCR Registration", {"protection_status"})});
+       agency("UNHCR-REG", "UNHCR Registration", {"protection_status", "death"})});
 }
 
 }  // namespace symbolon::cli

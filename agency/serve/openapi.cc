@@ -52,7 +52,8 @@ void AddRulesOfInput(const Descriptor& message, Json& schema) {
   for (int i = 0; i < message.field_count(); ++i) {
     const FieldDescriptor& field = *message.field(i);
     Json& property = schema["properties"][field.json_name()];
-    if (field.has_presence() && field.message_type() == nullptr && message.name() != "VerifyRequest")
+    if (field.has_presence() && field.message_type() == nullptr && message.name() != "VerifyRequest" &&
+        field.name() != "revision")
       schema["required"].push_back(field.json_name());
     if (field.name() == "attributes" && field.is_map()) property["properties"] = AttributeSchemas();
     if (field.name() != "ground") continue;

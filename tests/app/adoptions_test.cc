@@ -42,6 +42,72 @@ TEST_P(Adoptions, OnlyAnUnlinkedOneNamesNoSuccessor) {
   EXPECT_TRUE(Says(old, {{"successor/attestation_number", GetParam() ? Json() : Json(next.value())}}));
 }
 
+TEST_P(Adoptions, NoFormerValueIsLeftOnAPaperOrInAnAnswerToAnotherOffice) {
+  const Paper born = Add(birth_.With({{"family_name", "ใจดี"},
+                                      {"family_name_latin", "Jaidee"},
+                                      {"personal_number", "1103700111111"},
+                                      {"mother_family_name", "ใจดี"},
+                                      {"mother_family_name_latin", "Jaidee"},
+                                      {"mother_given_name", "Orn"},
+                                      {"mother_personal_number", "3100500222222"}}));
+  CorrectRecord adoption = Adopting(born, {"family_name=ศรีสุข", "mother_family_name=Srisuk"});
+  EXPECT_EQ(Outcome(adoption), "adoption_leftovers");
+  const auto leftovers = Do(CheckCorrection{Select(born), adoption.set}).leftovers.value();
+  EXPECT_THAT(leftovers, testing::IsSupersetOf({"family_name_latin", "personal_number", "mother_given_name",
+                                                "mother_personal_number"}));
+  for (const std::string_view name : leftovers)
+    adoption.set.push_back(fmt::format("{}={}", name, name.ends_with("_latin") ? "Srisuk" : ""));
+  Do(adoption);
+
+  const std::string credential = vault_->PathOf(NewNumber());
+  Do(ExportRecord{Select(born), credential});
+  const ReportWithCertificates print{.attestations = {AttestationOf(born)}};
+  const std::string pdf = vault_->Write("adopted.pdf", Do(print).reports.at(0).pdf);
+  vault_->Shell(fmt::format("pdftotext '{0}' '{0}.txt'", pdf));
+  std::string seen = Contents(pdf + ".txt") + Contents(credential) + ReplyJson(Verify(CodeOf(born))).dump();
+  EXPECT_THAT(absl::AsciiStrToUpper(Contents(pdf + ".txt")), HasSubstr("SRISUK"));
+  office_ = kSouth;
+  EXPECT_TRUE(absl::IsNotFound(Try(ShowRecord{Select(born)}).status()));
+  for (const char* const word : {"Jaidee", "ใจดี", "1103700111111", "3100500222222"}) {
+    EXPECT_FALSE(Try(FindRecords{{.words = {word}}}).ok()) << word;
+    EXPECT_THAT(absl::AsciiStrToUpper(seen), testing::Not(HasSubstr(absl::AsciiStrToUpper(word))));
+  }
+}
+
+TEST_P(Adoptions, AParentThatAnEarlierCorrectionHasReplacedCountsToo) {
+  const Paper born =
+      Add(birth_.With({{"mother_family_name", "First"}, {"mother_personal_number", "3100500222222"}}));
+  Do(CorrectRecord{The(born), {"mother_family_name=Adoptive"}});
+  EXPECT_THAT(Complaint(Adopting(born, {"family_name=Adoptive"})), HasSubstr("mother_personal_number"));
+}
+
+TEST_P(Adoptions, ADecisionAboutAllRowsTouchesNoAdoptedRecord) {
+  const Paper born = birth_.With({{"mother_family_name", "First"}, {"mother_given_name", "Ana"}});
+  Export(born);
+  Do(Adopting(born, {"mother_family_name=Adoptive", "mother_given_name=Eva"}));
+  TableRequest respelt = Table({born.With({{"mother_given_name", "Anna"}})});
+  Do(PublishTable{respelt});
+  OnlyCase("conflict");
+  respelt.decide = "valid";
+  Do(PublishTable{respelt});
+  EXPECT_EQ(Value(born, "mother_given_name"), "Eva");
+}
+
+TEST_P(Adoptions, AnUpgradeHidesTheRecordAndAsksAboutItsLeftovers) {
+  UseNewSharedVault();
+  const Paper born =
+      Add(birth_.With({{"mother_family_name", "First"}, {"mother_personal_number", "3100500222222"}}));
+  // This leaves what an adoption by release 0.8.0 has left.
+  Do(Adopting(born, {"mother_family_name=Adoptive", "mother_personal_number=3100500222222"}));
+  Do(UnrestrictRecord{Select(born)});
+  Sql("DELETE FROM settings WHERE name IN ('adoptions sealed', 'schema')");
+  vault_->UseProfile(vault_->profile());
+  EXPECT_TRUE(Show(born).restricted);
+  EXPECT_EQ(OnlyCase("adoption_leftovers").evidence, "mother_personal_number");
+  Do(CorrectRecord{The(born), {"mother_personal_number="}});
+  EXPECT_TRUE(Do(ListCases()).cases.empty());
+}
+
 TEST_P(Adoptions, ARespeltBirthMotherReversesNoAdoption) {
   const Paper born = birth_.With({{"mother_family_name", "First"}, {"mother_given_name", "Ana"}});
   const Paper respelt = born.With({{"mother_given_name", "Anna"}});
@@ -67,6 +133,7 @@ TEST_P(Adoptions, NoCaseShowsAnAdoptionToAnotherOffice) {
   office_ = kSouth;
   Export(birth_.Again());
   vault_->Do(Adopting(birth_, {"family_name=Adoptive"}));
+  vault_->Do(UnrestrictRecord{Select(birth_)}, kNorth);
   EXPECT_FALSE(Do(Form(birth_.Passport().With({{"birth_registration_number", birth_.number()}}))).ok);
   const std::vector<ShownCase> held = Do(ListCases()).cases;
   EXPECT_EQ(held.size(), 2U);
@@ -105,6 +172,7 @@ TEST_P(Adoptions, AnOldExportReversesNoAdoption) {
 TEST_P(Adoptions, LinkedRecordsShowNoAdoptionToAnotherOffice) {
   const Paper passport = Add(Add(birth_).Passport());
   Do(Adopting(birth_, {"family_name=" + NewName()}));
+  Do(UnrestrictRecord{Select(birth_)});
   for (const Paper& paper : {birth_, passport}) {
     const ShowRecord show{{.attestation = {Show(paper).attestation_number.value()}}, false, false, true};
     EXPECT_EQ(Do(show).linked->size(), 1U);

@@ -33,41 +33,34 @@ TEST_F(Restoring, ADamagedBackupReplacesNothingAndLeavesNoCopy) {
   EXPECT_EQ(Statuses(Papers{paper}), "v");
 }
 
-TEST_F(Restoring, AVaultGetsAPassphraseAgainOrItsLossIsNamed) {
+TEST_F(Restoring, AVaultGetsAPassphraseAgainUnlessItIsToldToDropIt) {
   UseNewVault();
   Add(Born("Okafor, Ada"));
-  const auto restore = [&](const std::string& backup, const AskPassphrase& new_passphrase) {
+  const auto restore = [&](const std::string& backup, const AskPassphrase& new_passphrase,
+                           bool drops = false) {
     vault_->UseProfile(vault_->profile());
     for (const char* const ending : {"", "-wal", "-shm"})
       std::filesystem::remove(Folder() / fmt::format("records.vault{}", ending));
-    return Heard(
-        PlaceBackup{.backup = backup, .backup_passphrase = Passphrase, .new_passphrase = new_passphrase});
-  };
-  const auto doctor_remarks = [&] {
-    const RunCheckup::Reply checkup = Do(RunCheckup());
-    EXPECT_EQ(std::ranges::count(checkup.faults, "passphrase_lost", &RunCheckup::Finding::reason), 0);
-    return std::ranges::count(checkup.warnings, "passphrase_lost", &RunCheckup::Finding::reason) == 1;
+    return Outcome(PlaceBackup{.backup = backup,
+                               .backup_passphrase = Passphrase,
+                               .new_passphrase = new_passphrase,
+                               .remove_passphrase = drops});
   };
   const std::string unlocked = BackUp();
   Do(SetVaultPassphrase{.new_passphrase = Passphrase});
   const std::string locked = BackUp();
 
-  EXPECT_THAT(restore(locked, nullptr), HasSubstr("the vault had a passphrase"));
-  Do(FinishRestore());
-  EXPECT_TRUE(doctor_remarks());
-  const std::string after_loss = BackUp();
-  Do(SetVaultPassphrase{.remove = true});
-  EXPECT_FALSE(doctor_remarks());
+  EXPECT_EQ(restore(locked, nullptr), "passphrase_needed");
+  EXPECT_FALSE(std::filesystem::exists(Folder() / "records.vault"));
+  EXPECT_EQ(restore(locked, nullptr, /*drops=*/true), "done");
+  EXPECT_EQ(Outcome(FinishRestore()), "done");
 
-  for (const std::string& backup : {locked, after_loss}) {
-    EXPECT_THAT(restore(backup, [] { return "some other words "; }), testing::Not(HasSubstr("warning")));
-    EXPECT_FALSE(std::filesystem::exists(Folder() / "records.vault.key"));
-    EXPECT_EQ(Outcome(FinishRestore()), "passphrase_needed");
-    ASSERT_EQ(vault_->command().Unlock([] { return "some other words"; }), absl::OkStatus());
-    Do(FinishRestore());
-    EXPECT_FALSE(doctor_remarks());
-  }
-  EXPECT_THAT(restore(unlocked, Passphrase), testing::Not(HasSubstr("warning")));
+  EXPECT_EQ(restore(locked, [] { return "some other words "; }), "done");
+  EXPECT_FALSE(std::filesystem::exists(Folder() / "records.vault.key"));
+  EXPECT_EQ(Outcome(FinishRestore()), "passphrase_needed");
+  ASSERT_EQ(vault_->command().Unlock([] { return "some other words"; }), absl::OkStatus());
+  Do(FinishRestore());
+  EXPECT_EQ(restore(unlocked, Passphrase), "done");
   EXPECT_EQ(Outcome(FinishRestore()), "done");
 }
 

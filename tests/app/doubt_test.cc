@@ -176,20 +176,6 @@ TEST_F(Doubt, ARowThatRevokesStatesItsValuesButNotItsEmptyCells) {
   EXPECT_EQ(Value(born, "father_family_name"), "Tendai");
 }
 
-TEST_F(Doubt, ADecisionOverridesAnAdoptionOnlyThroughAnOpenCase) {
-  Do(Nightly({birth_}, "valid"));
-  CorrectRecord adoption{The(birth_), {"mother_family_name=Nicha"}};
-  adoption.unlinked = true;
-  Do(adoption);
-  PublishTable table = Nightly({birth_.With({{"father_family_name", "Tendai"}})}, "valid");
-  table.decide = "valid";
-  Do(table);
-  EXPECT_EQ(Value(birth_, "father_family_name"), "");
-  OnlyCase("conflict");
-  Do(table);
-  EXPECT_EQ(Value(birth_, "father_family_name"), "Tendai");
-}
-
 TEST_F(Doubt, TheSameRowDoesNotRevokeWhatAClerkHasBroughtBack) {
   Do(Nightly({Add(birth_)}, "revoked"));
   ReissueRecord back{The(birth_)};

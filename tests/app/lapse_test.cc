@@ -108,12 +108,6 @@ class Lapse : public SmallOffice {
     const TableRequest earlier = Table({child_});
     return {report.publication.value(), earlier.file, earlier.mapping, false, false, true};
   }
-  // An older release changes the record, and leaves the requests as they are.
-  void CorrectAsOlderRelease(const std::string& setting) {
-    Sql("CREATE TABLE aside AS SELECT * FROM requests; DELETE FROM requests");
-    Do(Setting({setting}));
-    Sql("INSERT INTO requests SELECT * FROM aside; DROP TABLE aside");
-  }
 
   // The approver has opened the request before the act.
   void ExpectOvertakenBy(const std::function<void()>& act, uint64_t request) {
@@ -125,7 +119,7 @@ class Lapse : public SmallOffice {
     for (const Principal& approver : {Clerk("clerk-N"), Clerk("clerk-N", Channel::kTerminal), Token()}) {
       const absl::Status refused = Call(approver, ApproveRequest{request, true}).status();
       EXPECT_EQ(ReasonOf(refused), "values_changed");
-      EXPECT_THAT(std::string(refused.message()), HasSubstr("a value that it would set has been changed"));
+      EXPECT_THAT(std::string(refused.message()), HasSubstr("its record was corrected"));
     }
     EXPECT_EQ(Value(child_, "family_name"), name);
     EXPECT_EQ(LapsedFor("asker", request).why, "values_changed");
@@ -141,7 +135,8 @@ TEST_F(Lapse, AnOlderRequestDoesNotPutTheBirthNameBackAfterAnAdoption) {
   CorrectRecord adoption = Setting({"family_name=Srisuk", "mother_family_name=Srisuk"});
   adoption.adoption = true;
   const uint64_t adopt = Ask("correct", adoption, "head-N");
-  ExpectOvertakenBy([&] { EXPECT_EQ(Approve(adopt), absl::OkStatus()); }, mend);
+  EXPECT_EQ(Approve(adopt), absl::OkStatus());
+  EXPECT_FALSE(Approve(mend).ok());
   EXPECT_EQ(Value(child_, "family_name"), "Srisuk");
 }
 
@@ -159,17 +154,6 @@ TEST_F(Lapse, ATableAndItsUndoingEachOvertakeARequest) {
   EXPECT_EQ(Value(child_, "family_name"), "Wongsa");
 }
 
-TEST_F(Lapse, ATableCountsOnlyWithWhatItChangesInThisRecord) {
-  const Paper other = Add(Paper());
-  const uint64_t request = AskToMend();
-  const TableReport report =
-      Do(PublishTable{Table({child_.With({{"registration_date", "2024-08-21"}}),
-                             other.With({{"family_name", other.values.at("family_name") + "a"}})})});
-  ASSERT_EQ(report.corrected, 2U);
-  EXPECT_EQ(Approve(request), absl::OkStatus());
-  EXPECT_EQ(Value(child_, "registration_date") + " " + Value(child_, "family_name"), "2024-08-21 Wongsaa");
-}
-
 TEST_F(Lapse, TheServiceOvertakesARequestAndHearsNoClerksName) {
   CorrectRecord correction{{{.attestation = {AttestationOf(child_)}}}};
   correction.repeatable = true;
@@ -181,29 +165,24 @@ TEST_F(Lapse, TheServiceOvertakesARequestAndHearsNoClerksName) {
   ExpectOvertakenBy(act, AskToMend());
 }
 
-TEST_F(Lapse, AValueCountsAlsoIfTheRequestOnlyRepeatsItOrChangesItsLatinForm) {
-  ExpectOvertakenBy([&] { WarningsOf(Setting({"sex=M"})); },
-                    Ask("correct", Setting({"family_name=Wongsaa", "sex=F"})));
-  ExpectOvertakenBy([&] { WarningsOf(Setting({"family_name_latin=WONGSAH"})); }, AskToMend());
+TEST_F(Lapse, NobodyRevokesOrErasesAVersionThatTheRequestHasNotShown) {
+  ExpectOvertakenBy([&] { WarningsOf(Setting({"birth_date=2024-08-03"})); },
+                    Ask("revoke", RevokeRecords{The(child_)}, "asker", "error"));
+  const uint64_t erasure = Ask("erase", EraseRecords{The(child_)});
+  ExpectOvertakenBy([&] { WarningsOf(Setting({"birth_date=2024-08-04"})); }, erasure);
+  EXPECT_EQ(Status(child_), "valid");
+  EXPECT_EQ(RowFor("asker", erasure).status, "lapsed");
 }
 
-TEST_F(Lapse, TheChangesOfAnOlderReleaseCountAlsoIfTheValueIsBack) {
-  const uint64_t request = AskToMend();
-  CorrectAsOlderRelease("given_name=Malee");
-  EXPECT_TRUE(Waits(request));
-  for (const char* const setting : {"family_name=Srisuk", "family_name=Wongsa"})
-    CorrectAsOlderRelease(setting);
-  EXPECT_EQ(ReasonOf(Approve(request)), "values_changed");
-  EXPECT_EQ(Value(child_, "family_name"), "Wongsa");
-}
-
-TEST_F(Lapse, ARequestWhoseValuesNobodyHasTouchedFollowsItsRecord) {
-  const uint64_t request = AskToMend();
+TEST_F(Lapse, ARequestToSuspendFollowsItsRecordUntilThatIsReinstated) {
+  const uint64_t follows = Ask("suspend", SuspendRecord{The(child_)}, "asker", "fraud");
   EXPECT_THAT(OnPage("head-N", Setting({"given_name=Malee"})), IsEmpty());
-  EXPECT_THAT(OnPage("head-N", ReissueRecord{The(child_)}), IsEmpty());
-  EXPECT_THAT(OnPage("head-N", SuspendRecord{The(child_)}), IsEmpty());
-  EXPECT_THAT(OnPage("clerk-N", ApproveRequest{request, true}), IsEmpty());
-  EXPECT_EQ(Value(child_, "given_name") + " " + Value(child_, "family_name"), "Malee Wongsaa");
+  EXPECT_EQ(Approve(follows), absl::OkStatus());
+  EXPECT_EQ(Status(child_), "suspended");
+  const uint64_t lapses = Ask("suspend", SuspendRecord{The(child_)}, "asker", "lost");
+  Do(ReinstateRecord{The(child_)});
+  EXPECT_EQ(ReasonOf(Approve(lapses)), "record_changed");
+  EXPECT_EQ(Status(child_), "valid");
 }
 
 TEST_F(Lapse, AJobCanStillRejectARequestThatWasOvertaken) {
@@ -299,7 +278,7 @@ TEST_F(Lapse, ChangesOfTheStaffSaySoAndAskFirst) {
 }
 
 TEST_F(Lapse, AHandOverAlsoEndsARequestThatHasFollowedItsRecord) {
-  const uint64_t request = AskToMend();
+  const uint64_t request = Ask("suspend", SuspendRecord{The(child_)});
   Do(ReissueRecord{The(child_)});
   vault_->Do(HandOverRecords{.to = kSouth, .records = {.attestation = {AttestationOf(child_)}}, .yes = true});
   EXPECT_EQ(LapsedFor("asker", request).why, "record_handed_over");

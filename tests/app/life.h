@@ -96,7 +96,8 @@ class Life : public testing::Test {
   void UseNewVault() {
     static SharedVault network(SharedVault::kWithoutStaff);
     static std::vector<std::string> unused;
-    if (unused.empty()) unused = network.AddOutposts(16);
+    // An agency has at most 254 offices, which is room for 18 of these groups.
+    if (unused.empty()) unused = network.AddOutposts(14);
     vault_ = &network;
     vault_->UseProfile(unused.back());
     unused.pop_back();

@@ -190,9 +190,9 @@ TEST_F(Life, ARefugeeIsProtectedUnderHerOtherNames) {
   const Paper child =
       Paper().With({{"mother_family_name", married}, {"mother_given_name", fled.values.at("given_name")}});
   const auto is_protected = [&](const Paper& paper) {
-    return office::NamesProtectedPerson(
-               *vault_->Open(), office::CheckGiven(nullptr, {paper.type, paper.values})->record.value())
-        .value();
+    const identity::Record record =
+        std::move(office::CheckGiven(nullptr, {paper.type, paper.values})->record.value());
+    return office::ClearanceOf(*vault_->Open(), {}, record).value().kind == office::Clearance::kForbidden;
   };
   EXPECT_FALSE(is_protected(child));
   Add(fled.Marriage(married).Without({"party_1_birth_date"}));

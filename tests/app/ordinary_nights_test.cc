@@ -95,6 +95,7 @@ TEST_F(OrdinaryNights, AnAdoptedChildGetsANewPassport) {
                                            {"mother_given_name", "Karin"}};
   CorrectRecord adoption{The(grace_)};
   for (const auto& [name, value] : changes) adoption.set.push_back(fmt::format("{}={}", name, value));
+  adoption.set.push_back("personal_number=" + grace_.values.at("personal_number"));
   adoption.adoption = true;
   Do(adoption, "court_order");
   const Paper adopted = grace_.With(changes);
@@ -113,6 +114,7 @@ TEST_F(OrdinaryNights, AChangeOfSexBringsANewCardBesideAnOldOne) {
   Register({ramon_});
   Register({first, second});
   CorrectRecord change{The(ramon_), {"given_name=Ramona", "sex=F"}};
+  change.set.push_back("personal_number=" + ramon_.values.at("personal_number"));
   change.adoption = true;
   Do(change, "court_order");
   const Paper ramona = ramon_.With({{"given_name", "Ramona"}, {"sex", "F"}});

@@ -23,7 +23,7 @@ class OtherOffices : public SmallOffice {
   static Json Comparable(const std::vector<LogEntry>& entries) {
     Json lines = Json::array();
     for (const LogEntry& entry : entries) {
-      if (entry.line.is_reading()) continue;
+      if (entry.line.is_reading() || entry.line.act.ends_with("restrict")) continue;
       Json line = entry;
       for (const char* const name : {"line", "time", "time_ms", "records", "numbers"}) line.erase(name);
       if (entry.line.act == "approve") line.erase("detail");  // It is the request's number.
@@ -65,6 +65,10 @@ TEST_F(OtherOffices, AnAdoptionHasTheHistoryOfAnyCorrection) {
     ASSERT_TRUE(As(Clerk("clerk-N"), ApproveRequest{OnlyRequest().request, true}, why).ok());
   }
 
+  for (const Paper& paper : papers) {
+    EXPECT_EQ(Show(paper).restricted, &paper != papers.data());
+    Do(UnrestrictRecord{Select(paper)});
+  }
   const Json ordinary = History(Clerk("clerk-S"), papers[0]);
   EXPECT_TRUE(
       Says(ordinary.back(), {{"act", "correct"}, {"detail", ""}, {"hash", ""}, {"approver", "clerk-N"}}));
@@ -129,14 +133,14 @@ TEST_F(OtherOffices, OnlyItsOwnOfficeRepeatsALostAdoptionAndTheFormerIdentitySta
     ShowRecord show{{.attestation = {old}}};
     EXPECT_EQ(ReasonOf(As(Clerk("asker"), show).status()), "needs_decision");
     show.to_correct = true;
-    EXPECT_EQ(ReasonOf(As(Clerk("clerk-S"), show).status()), "needs_decision");
+    EXPECT_TRUE(absl::IsNotFound(As(Clerk("clerk-S"), show).status()));
     EXPECT_TRUE(
         Says(As(Clerk("asker"), show).value(), {{"undecided", true},
                                                 {"status", "revoked"},
                                                 {"printable", false},
                                                 {"attributes/family_name", child.values.at("family_name")}}));
     const CheckCorrection check{{.attestation = {old}}, adoption.set, /*to_correct=*/true};
-    EXPECT_EQ(ReasonOf(As(Clerk("clerk-S"), check).status()), "needs_decision");
+    EXPECT_TRUE(absl::IsNotFound(As(Clerk("clerk-S"), check).status()));
     EXPECT_TRUE(Says(As(Clerk("asker"), check).value(), {{"attributes/family_name", "Adoptive"}}));
 
     ASSERT_EQ(ReasonOf(As(Clerk("asker"), adoption).status()), "approval_needed");
@@ -154,33 +158,44 @@ TEST_F(OtherOffices, OnlyItsOwnOfficeRepeatsALostAdoptionAndTheFormerIdentitySta
   }
 }
 
-TEST_F(OtherOffices, DoctorNamesTheTokensThatPrintEverybodysRecords) {
+TEST_F(OtherOffices, ATokenPrintsOnlyForItsOfficeAndDoctorNamesThoseThatPrintForAll) {
   const ReportWithCertificates print{.attestations = {AttestationOf(Add(birth_))}, .without_pdf = true};
   vault_->Do(AddToken{"clinic", {"publish", "read"}}, kSouth);
   EXPECT_EQ(TokenRemark(), "");
   vault_->Do(AddToken{"hospital", {"publish", "print"}}, kSouth);
-  EXPECT_THAT(Heard(AddToken{"central", {"export"}}), HasSubstr("--print jurisdiction"));
+  vault_->Do(AddToken{"embassy", {"print", "print_anywhere"}}, kSouth);
+  EXPECT_THAT(Heard(AddToken{"central", {"export"}}), HasSubstr("--office"));
   const Principal hospital = Principal::NamedToken(vault_->Member("hospital"), {"publish", "print"});
-  EXPECT_TRUE(As(hospital, print).ok());
-  EXPECT_EQ(TokenRemark(), "central, hospital.");
+  const Principal embassy = Principal::NamedToken(vault_->Member("embassy"), {"print", "print_anywhere"});
+  EXPECT_EQ(ReasonOf(As(hospital, print).status()), "other_office");
+  EXPECT_TRUE(As(embassy, print).ok());
+  EXPECT_EQ(TokenRemark(), "central, embassy.");
 
   vault_->Do(SetOffices{.print = "jurisdiction"});
-  EXPECT_EQ(ReasonOf(As(hospital, print).status()), "other_office");
+  EXPECT_EQ(ReasonOf(As(embassy, print).status()), "other_office");
   EXPECT_EQ(TokenRemark(), "central.");
   vault_->Do(RemoveClerk{"central"});
   EXPECT_EQ(TokenRemark(), "");
   AddOffices("N,North,S\nS,South,\n");
-  EXPECT_EQ(TokenRemark(), "hospital.") << "all offices are below South now";
+  EXPECT_EQ(TokenRemark(), "embassy, hospital.") << "all offices are below South now";
 }
 
-TEST_F(OtherOffices, AnImportNamesTheRemovedClerksThatItAddsAgain) {
+TEST_F(OtherOffices, AnImportBringsNoRemovedClerkBack) {
   const auto import = [&](const std::string& rows) {
     return Do(ImportClerks{vault_->Write("staff.csv", "name,office\n" + rows), vault_->PathOf(NewNumber())});
   };
-  EXPECT_THAT(import("Ida,N\n").added_again, IsEmpty());
+  EXPECT_THAT(import("Ida,N\n").removed_before, IsEmpty());
   vault_->Do(RemoveClerk{"Ida"});
-  EXPECT_THAT(import("ida,N\nJon,N\n").added_again, ElementsAre("ida"));
-  EXPECT_THAT(import("ida,N\nJon,N\n").added_again, IsEmpty());
+  EXPECT_TRUE(Says(import("ida,N\nJon,N\n"), {{"added", 1}, {"removed_before/0", "ida"}}));
+  vault_->Do(ReadmitClerk{"Ida"});
+  EXPECT_TRUE(Says(import("ida,N\nJon,N\n"), {{"added", 1}, {"removed_before/0", nullptr}}));
+}
+
+TEST_F(OtherOffices, TheLogNamesABirthThatIsHiddenAtItsRegistration) {
+  const RecordId id = Show(AddRestricted(birth_)).id;
+  EXPECT_EQ(
+      std::ranges::count(Do(ShowLog{id}).lines, "restrict", [](const LogEntry& one) { return one.line.act; }),
+      1);
 }
 
 TEST_F(OtherOffices, RefusalsToRevokeLostRecordsSayWhoCanDoIt) {

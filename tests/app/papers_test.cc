@@ -9,6 +9,7 @@ namespace symbolon::app::walk {
 namespace {
 
 WALK(PrintCertificates, kPrint, Reach::kViewer) {
+  step.HandsOut();
   if (!step.Call({.words = {step.record().number}, .out = step.Out("birth.pdf")})) return;
   step.Expect({{"pages", 1}, {"offline", true}});
   EXPECT_TRUE(step.Shows("%PDF"));
@@ -16,6 +17,7 @@ WALK(PrintCertificates, kPrint, Reach::kViewer) {
 }
 
 WALK(ReportWithCertificates, kPrint, Reach::kViewer) {
+  step.HandsOut();
   const auto* const reply = step.Call({.attestations = {step.record().attestation}, .without_pdf = true});
   if (!reply) return;
   EXPECT_NE(reply->reports.at(0).code, "");
@@ -55,6 +57,7 @@ void StartWalletFront(SharedVault& vault) {
 }
 
 WALK(OfferRecord, kOffer, Reach::kViewer) {
+  step.HandsOut();
   StartWalletFront(step.vault);
   const auto* const reply = step.Call({step.Selector()});
   if (!reply) return;

@@ -174,6 +174,43 @@ TEST_F(Partners, ARefugeesTravelDocumentProtects) {
   EXPECT_EQ(Release(Add(Born("Ung, Tam").With(number).Death())), kProtectedPerson);
 }
 
+// Both sides belong to Thailand, which has granted the status.
+TEST_F(Partners, TheGrantingCountryHearsOfADeathUnlessThePersonComesFromIt) {
+  Do(AddPartner{receiver_.card, {.agreement = "Treaty", .sends = {"death"}, .countries = {"all"}}, {}, true});
+  const std::pair<std::string, std::string> origins[] = {{"", ""},
+                                                         {"nationality", "THA"},
+                                                         {"birth_country", "THA"},
+                                                         {"birth_country", "VDR"},
+                                                         {"birth_subdivision", "TH-41"},
+                                                         {"former_habitual_residence", "THA"}};
+  for (const auto& [origin, country] : origins) {
+    const Paper person = Paper().With({{"nationality", "MMR"}, {"birth_date", "1990-04-17"}});
+    Add(origin.empty() ? person.RefugeeStatus() : person.RefugeeStatus().With({{origin, country}}));
+    const Paper death = Add(person.Death());
+    EXPECT_EQ(Outgoing(death).has_value(), origin.empty()) << origin;
+    EXPECT_EQ(Outcome(ReleaseNotice{Dispatch(death)}), origin.empty() ? "done" : kProtectedPerson) << origin;
+  }
+  const Paper abroad = Paper().With({{"nationality", "MMR"}, {"birth_date", "1990-04-17"}});
+  Add(abroad.RefugeeStatus().With({{"granting_country", "MYS"}}));
+  EXPECT_EQ(Release(Add(abroad.Death())), kProtectedPerson);
+  UseNewPartners();
+}
+
+TEST_F(Partners, AStatusThatHasCeasedIsRecognisedAgainOnlyWithALaterDate) {
+  const Paper first = Born("Karim, Nasima").RefugeeStatus(),
+              second = first.With({{"granted_date", "2024-02-01"}});
+  ASSERT_TRUE(Says(Export(first), {{"attested", 1}}));
+  Do(CorrectRecord{The(first), {"expiry_date=2022-01-01"}});
+  Do(RevokeRecords{The(first)}, "cessation");
+  EXPECT_EQ(Export(first).attested, 0U);
+  EXPECT_FALSE(Do(Form(second.With({{"family_name", "Smith"}, {"given_name", "John"}}))).ok);
+  EXPECT_EQ(Export(second).attested, 1U);
+  EXPECT_EQ(Export(first.With({{"case_number", "1"}})).corrected, 0U);
+  EXPECT_EQ(Status(second) + Value(second, "expiry_date"), "valid");
+  Do(RevokeRecords{The(second)}, "fraud");
+  EXPECT_EQ(Export(first.With({{"granted_date", "2024-06-01"}})).attested, 0U);
+}
+
 TEST_F(Partners, WithholdingTakesTheFileBack) {
   const Paper death = AddRestricted(birth_.Death());
   EXPECT_TRUE(Outgoing(death).value().restricted);

@@ -121,7 +121,7 @@ TEST_F(OneState, ARequestLapsesWhenItsSurvivorIsReplaced) {
   EXPECT_EQ(Queue("clerk-N", "case"), Texts{"duplicate"});
 }
 
-TEST_F(OneState, AnApprovalThatNoLongerCoversItsChangeGivesWayToANewRequest) {
+TEST_F(OneState, AnApprovalLapsesWhenItsRecordChangesBeforeItIsUsed) {
   const AttestationNumber kept = NumberOf(Add(birth_));
   Add(copy_);
   vault_->Do(SetApprovalRule{"revoke", 0});
@@ -129,8 +129,8 @@ TEST_F(OneState, AnApprovalThatNoLongerCoversItsChangeGivesWayToANewRequest) {
   const uint64_t request = Show(copy_).requests.at(0).request;
   ASSERT_TRUE(As("clerk-N", ApproveRequest{request, true}).ok());
   Do(SuspendRecord{The(copy_)}, "fraud");  // The survivor would now inherit this.
-  EXPECT_EQ(ReasonOf(As("asker", FinishRequest{request}).status()), "approval_needed");
-  EXPECT_EQ(State("asker", copy_), (Texts{"suspended", "asked"}));
+  EXPECT_EQ(ReasonOf(As("asker", FinishRequest{request}).status()), "record_changed");
+  EXPECT_EQ(State("asker", copy_), Texts{"suspended"});
 }
 
 TEST_F(OneState, AHeldRowShowsTheRequestToPublishIt) {

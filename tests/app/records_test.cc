@@ -33,6 +33,7 @@ WALK_AS(ShowOneOfNamesakes, ShowRecord, kRead, Reach::kAll) {
 }
 
 WALK(ExportRecord, kExport, Reach::kViewer) {
+  step.HandsOut();
   if (!step.Call({step.Selector(), step.Out("credential")})) return;
   step.Expect({{"as", "credential"}, {"file", step.Out("credential")}});
   EXPECT_TRUE(step.Shows(step.record().given));

@@ -116,6 +116,12 @@ class Step {
   bool sees() { return Sees(record()); }
   bool owns() { return sees() && caller.code != kSouth; }
 
+  // Expects that a token cannot hand out another office's record.
+  void HandsOut() {
+    if (has_right() && sees())
+      RefusedIf(caller.principal.channel() == Channel::kService && !owns(), "other_office");
+  }
+
   // Returns a path for the operation to write. What is written there counts as shown.
   std::string Out(const std::string& name) const { return vault.PathOf("out/" + name); }
   // Adds what a callback of the request has shown.

@@ -17,7 +17,7 @@ OWNERS = {
     'database': 'format settings',
     'base': 'merged',
     'tasks': 'assigned print_tasks refusals refused repeats twins unprinted',
-    'log': 'activity line_offices log mentions reasons ties',
+    'log': 'activity line_offices log mentions reasons revisions ties',
     'offices': 'offices',
     'records': 'causes deceased due_suspensions number_shapes retention shapeless table_suspensions',
     'sources': 'ended_numbers events publication_batches publication_events publication_numbers publications',
@@ -26,7 +26,7 @@ OWNERS = {
     'notices': 'dispatch_reissues dispatches due_comparisons notice_keys notice_matches notice_tasks notices protected_keys '
                'protected_people protected_versions typed_batches',
     'cases': 'cases',
-    'staff': 'drafts replies sessions staff',
+    'staff': 'drafts keyed_acts replies sessions staff',
     'approvals': 'lapsed requests tally',
     'writing': 'batches closed_offices filings former_numbers holds owners predecessors records separators undecided unlinked '
                'written_numbers',
@@ -52,7 +52,8 @@ READERS = [
                'One query selects the unprinted versions by office, origin and suspension, and adds their attestations.'),
     Permission('tasks', 'cases drafts', 'A refused row is matched with the case or request that has its number.'),
 
-    Permission('log', 'records', 'A reason is kept only while its records exist, because their erasure destroys it.'),
+    Permission('log', 'records', 'A reason is kept only while its records exist, because their erasure destroys it. '
+               'A new version begins with the revision of its predecessor.'),
     Permission('log', 'settings', 'The head of the log and its last line must come from one snapshot.'),
 
     Permission('offices', 'predecessors', 'The register of an office also covers the offices that it has succeeded.'),
@@ -61,9 +62,10 @@ READERS = [
                'written_numbers', 'It is the reading side of these tables, which only RecordWriter may change.'),
     Permission('records', 'ended_numbers publication_events publication_numbers refused settings',
                'A recovery needs the state of very many versions and numbers in few statements.'),
+    Permission('records', 'revisions', 'A version is read with its revision in one query.'),
     Permission('records/read_ahead.cc', 'activity batches cases drafts due_suspensions ended_numbers filings format '
                'former_numbers holds lapsed log merged notice_tasks notices offices owners record_keys records refusals refused '
-               'requests retention separators settings status_lists twins undecided unlinked unswept written_numbers',
+               'requests retention revisions separators settings status_lists twins undecided unlinked unswept written_numbers',
                'It prefetches the queries of other stores in one round trip, and looks at no result.'),
 
     Permission('sources', 'owners records', 'A publication has ranges of ids, which a join turns into visible versions.'),
@@ -86,10 +88,12 @@ READERS = [
     Permission('cases', 'assigned batches dispatches notice_tasks owners publication_batches settings undecided unprinted',
                'The workloads of all offices are counted in a few statements.'),
 
-    Permission('staff', 'records', 'An erasure destroys the drafts that have the number of the record.'),
+    Permission('staff', 'records',
+               'An erasure destroys the drafts that have the number of the record. A keyed act finds its version.'),
+    Permission('staff', 'requests', 'The retry of a call learns whether its request for approval still waits.'),
     Permission('staff', 'merged owners predecessors', 'The rule for register numbers is fixed once an office has records.'),
 
-    Permission('approvals', 'ties', 'The log links each request to its records.'),
+    Permission('approvals', 'revisions ties', 'The log links each request to its records, and notes later acts on them.'),
     Permission('approvals', 'line_offices log reasons', 'It prefetches the query that reads a log line.'),
     Permission('approvals', 'records twins', 'It looks for requests about the possible duplicates of a record.'),
 

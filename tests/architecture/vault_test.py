@@ -7,7 +7,7 @@ AGENCY = pathlib.Path(__file__).resolve().parents[2] / 'agency'
 VAULT = AGENCY / 'office/vault'
 MOST_PUBLIC_METHODS = 30
 # These write records. A merge needs a WritePermit too, and the functions that store causes need the raw database.
-WRITERS = ('record_writer', 'merge.cc', 'causes', 'schema.cc')
+WRITERS = ('record_writer', 'restrictions.cc', 'merge.cc', 'causes', 'schema.cc')
 WRITES = re.compile(r'(INTO |UPDATE |DELETE FROM |Insert\(")(records|batches|owners|holds|undecided|causes|due_suspensions)\b')
 
 

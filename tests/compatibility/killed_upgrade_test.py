@@ -68,12 +68,12 @@ class KilledUpgrade(unittest.TestCase):
         for release in RELEASES:
             with self.subTest(release.name), Stored(BIN, release) as stored:
                 vault = FileVault()
-                # Releases from 0.4.0 on store causes, and their vaults need no conversion.
+                # Releases from 0.4.0 on store causes, and the upgrade must keep those.
                 is_converted = ['causes'] not in vault.rows(vault.TABLES)
                 vault.reset()
-                self.check_every_commit(stored, vault, UNKNOWN if is_converted else NO_GROUND, is_converted)
+                self.check_every_commit(stored, vault, UNKNOWN if is_converted else NO_GROUND)
                 if pathlib.Path(DUMP).exists():
-                    self.check_every_commit(stored, ServerVault(), DEATH, is_converted)
+                    self.check_every_commit(stored, ServerVault(), DEATH)
 
     def upgraded(self, stored, vault):
         found = stored.ask(vault.SEARCH)
@@ -82,7 +82,7 @@ class KilledUpgrade(unittest.TestCase):
         return {'found': found.json, 'causes': vault.rows('SELECT kind, record, notice FROM causes'),
                 'counts': vault.rows(' UNION ALL '.join(counts))}
 
-    def check_every_commit(self, stored, vault, cause, is_converted):
+    def check_every_commit(self, stored, vault, cause):
         expected = self.upgraded(stored, vault)
         self.assertIn(cause, [kind for kind, *_ in expected['causes']])
         libraries = f'{stored.env["LD_PRELOAD"]} {os.environ["SYMBOLON_KILL_LIBRARY"]}'
@@ -97,7 +97,7 @@ class KilledUpgrade(unittest.TestCase):
             self.assertEqual(done.returncode, -signal.SIGKILL, done.stderr)
             unfinished += len(vault.rows("SELECT 1 FROM settings WHERE name = 'upgrade due'"))
             self.assertEqual(self.upgraded(stored, vault), expected, f'killed at commit {commit}')
-        self.assertEqual(unfinished > 0, is_converted, f'{unfinished} kills came in the middle of an upgrade')
+        self.assertGreater(unfinished, 0, 'no kill came in the middle of the upgrade')
 
 
 if __name__ == '__main__':

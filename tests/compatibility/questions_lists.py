@@ -49,9 +49,9 @@ def adoption(ask, office):
 
 
 def former_name(ask):
-    """Another office finds the child only by the new name."""
-    for family, code in ((ADOPTIVE_FAMILY, 0), (FAMILY, 2)):
-        ask(f'records find {family} Adopted --office N1 {STATE}', (code,), only=[])
+    """Another office finds the child by neither name."""
+    for family in (ADOPTIVE_FAMILY, FAMILY):
+        ask(f'records find {family} Adopted --office N1 {STATE}', (2,), only=[])
 
 
 def later_exports(ask, office):

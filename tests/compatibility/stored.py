@@ -1,4 +1,5 @@
 """A release's stored data, brought back to life, and the answers that the release gave about them."""
+import contextlib
 import datetime
 import errno
 import hashlib
@@ -9,11 +10,12 @@ import re
 import shlex
 import shutil
 import socket
+import sqlite3
 import struct
 import subprocess
 import time
 
-from tour_lists import number
+from tour_lists import IN_A_FILE, ON_A_SERVER, adopt, number
 from wallet import Wallet
 from workplace import DUMP, NATIONAL, SHARED_PROFILE, TOKEN, Workplace, fetch, read, write
 
@@ -42,7 +44,7 @@ class Stored(Workplace):
 
     def __init__(self, programs, release):
         super().__init__(programs)
-        self.release, self.server = release, None
+        self.release, self.server, self.database = release, None, None
 
     def __enter__(self):
         super().__enter__()
@@ -77,7 +79,7 @@ class Stored(Workplace):
         write('office/office.toml', re.sub(r'http://127\.0\.0\.1:\d+', crvs.url, read('office/office.toml')))
 
         if pathlib.Path(DUMP).exists():
-            url = self.new_database()
+            url = self.database = self.new_database()
             subprocess.run(['psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-f', DUMP, url], stdout=subprocess.DEVNULL, check=True)
             write(SHARED_PROFILE, read(SHARED_PROFILE).replace('DATABASE', url))
             self.start_wallet_front()
@@ -151,11 +153,31 @@ class Stored(Workplace):
             self.settle(words[2])
         return result
 
+    def change_shared_vaults(self, statement):
+        """Runs the statement in each vault of the national network."""
+        for file in pathlib.Path(NATIONAL).rglob('*.vault'):
+            with contextlib.closing(sqlite3.connect(file)) as vault, vault:
+                vault.create_function('check_vault_key', -1, lambda *_: None)  # A trigger calls it after a change of key.
+                vault.execute(statement)
+        if self.database:
+            script = f'ALTER TABLE settings DISABLE TRIGGER USER; {statement}; ALTER TABLE settings ENABLE TRIGGER USER'
+            subprocess.run(['psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-c', script, self.database], check=True)
+
+    def adopt_anew(self, approval):
+        """The release's request has left the child's personal number out. So its author states that. The rule is off by now."""
+        (office,) = (one for one in (IN_A_FILE, ON_A_SERVER) if approval.endswith(one.approver))
+        return self.ask(f'{adopt("Pending")} {office.asker}')
+
     def differences(self, upgraded=True):
         """Between the release's answers and those of these programs. Only `upgraded` ones need the changelog's steps."""
         answers = map(json.loads, read(self.release / 'answers.jsonl').splitlines())
+        if upgraded:
+            # Sealing the adoptions adds cases and log lines, whose numbers many answers have. So it has a check of its own.
+            self.change_shared_vaults("INSERT INTO settings VALUES ('adoptions sealed', '') ON CONFLICT DO NOTHING")
         for kept in map(with_upgrade_steps if upgraded else dict, with_searches_joined(answers)):
             result = self.ask(kept['ask'])
+            if kept['ask'].startswith('clerk approve ') and 'adoption_leftovers' in result.out:
+                result = self.adopt_anew(kept['ask'])
             if result.code != kept['exit']:
                 yield f'{kept["ask"]}: exit {result.code}, not {kept["exit"]}: {result.out[:500]}{result.err[:500]}'
             else:

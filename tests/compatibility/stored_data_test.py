@@ -5,6 +5,7 @@ import unittest
 from interface import RELEASES
 from stored import Stored, check_the_nodes_have_read_their_state
 from tour_decisions import CONTINUED_AUDIT
+from tour_lists import IN_A_FILE, ON_A_SERVER, number
 from tour_records import BIRTHS, REGISTRAR, table
 from workplace import THA, read, vault_version, write
 
@@ -32,11 +33,21 @@ class StoredData(unittest.TestCase):
                 if differences:
                     self.fail('\n' + '\n'.join(differences))
                 check_the_nodes_have_read_their_state(pathlib.Path())
+                if pathlib.Path('lists').exists():
+                    self.check_the_upgrade_seals_adoptions(stored)
                 if lacks_audit_index:
                     self.check_the_audit_state_answers_questions(stored)
                 if RELEASE_FOR_FORMAT.get(vault_format, release.name) == release.name:
                     # The questions have published an event of OpenCRVS whose tags wait. Releases before 0.4.0 would add them.
                     self.check_the_vault_stays_whole_when_it_gets_large(stored, max(vault_format // 100, 1) * 100 + 3)
+
+    def check_the_upgrade_seals_adoptions(self, stored):
+        stored.change_shared_vaults("DELETE FROM settings WHERE name IN ('adoptions sealed', 'schema')")
+        for office in (IN_A_FILE, ON_A_SERVER):
+            cases = stored.ask(f'records cases {office.options}').json['cases']
+            sealed = {(one['record']['number'], one['record']['restricted'], one['evidence'])
+                      for one in cases if one['reason'] == 'adoption_leftovers'}
+            self.assertIn((number('Adopted'), True, 'personal_number'), sealed)
 
     def check_the_audit_state_answers_questions(self, stored):
         """The release has kept no entries, so the first question replays them."""

@@ -126,7 +126,8 @@ def refused_row(t, office):
 
 def adoption(t, office):
     t.paper(number('Adopted'), f'{office.papers}-before-adoption', office.options)
-    t.must(f'records correct {number("Adopted")} --unlinked --ground court_order {ADOPTIVE_NAMES} --yes {office.options}',
+    t.must(f'records correct {number("Adopted")} --unlinked --ground court_order {ADOPTIVE_NAMES} '
+           f'--set personal_number=55{number("Adopted")} --yes {office.options}',
            'adoption')
     t.paper(number('Adopted'), f'{office.papers}-after-adoption', office.options)
 

@@ -80,7 +80,7 @@ def publish(table):
 
 def adopt(name):
     return (f'records correct {number(name)} --adoption --ground court_order --set family_name={ADOPTIVE_FAMILY} '
-            f'--set family_name_latin={ADOPTIVE_FAMILY} --yes')
+            f'--set family_name_latin={ADOPTIVE_FAMILY} --set personal_number=44{number(name)} --yes')
 
 
 def write_files():

@@ -82,7 +82,7 @@ def clerks(t):
         t.must(f'clerk add {name} --role {role} --new-passphrase-file branch/{name} {BRANCH}')
     t.must(f'clerk passphrase eva --new-passphrase-file branch/ben {BRANCH}')
     t.must(f'clerk remove eva {BRANCH}')
-    t.must(f'clerk rule revoke --above 0 {BRANCH}')
+    t.must(f'clerk rule revoke --above 0 --exempt-unnamed {BRANCH}')
     t.must(f'clerk list {BRANCH}')
     for name, number in BRANCH_BIRTHS.items():
         t.case('approval needed', f'records revoke {number} --ground fraud --reason "{name}" --yes {clerk("ana")}')

@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { checkAccess, longTest, open, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { intercept } from './handlers.mjs';
 
 const NUMBER = '910-2567-00002';
 const REASON = '<b>Registered</b> twice';
@@ -66,18 +67,20 @@ test('a revocation waits for a second clerk, and the auditor sees both', async (
   await page.setInputFiles('input[type=file]', copy);
   await page.getByText('The log matches your earlier copy').waitFor();
   await checkAccess(page);
+  await page.setInputFiles('input[type=file]', { name: 'empty.jsonl', mimeType: 'text/plain', buffer: Buffer.alloc(0) });
+  await page.getByText('The log matches your earlier copy').waitFor({ state: 'detached' });
+  await page.getByLabel('From (UTC)').fill('2024-02-02');
+  await page.getByLabel('Until (UTC)').fill('2024-02-01');
+  await button(page, 'Find').click();
+  await page.getByText('The last day is before the first').waitFor();
+
+  await intercept(page, '**/api/logout', (route) => route.fulfill({ status: 503, json: { error: 'the database is away', code: 'UNAVAILABLE' } }), { times: 1 });
+  await button(page, 'Log out').click();
+  await page.getByText('you are still logged in').waitFor();
 });
 
-longTest('a new record waits for a second clerk, and a request follows its record', async () => {
-  const as = (name) => ['--clerk', name, '--clerk-passphrase-file', join(network.folder, name), '--profile', profile];
+longTest('a new record waits for a second clerk, and then comes back to its author', async () => {
   symbolon('clerk', 'rule', 'publish', '--profile', profile);
-  const requests = () => JSON.parse(symbolon('--json', 'clerk', 'requests', '--profile', profile)).requests;
-  assert.throws(() => symbolon('records', 'revoke', '910-2567-00003', '--yes', ...as('ana')));
-  assert.equal(requests().length, 1);
-  symbolon('records', 'reissue', '910-2567-00003', '--yes', '--profile', profile);
-  const [kept] = JSON.parse(symbolon('--json', 'records', 'show', '910-2567-00003', '--profile', profile)).requests;
-  symbolon('clerk', 'approve', String(kept.request), '--yes', ...as('ben'));
-  assert.deepEqual(requests(), []);
 
   const page = await open((await startDesk(profile)).address);
   await logIn(page, 'ana');
@@ -127,9 +130,9 @@ test('the desk asks before it ends a request, and tells its approver and its aut
   await logIn(page, 'ben');
   await page.getByRole('row').filter({ hasText: 'Needs approval' }).getByRole('button').click();
   await button(page, 'Approve and carry out').waitFor();
-  correct('Srisuk', '--adoption', '--office', 'N');
+  correct('Srisuk', '--office', 'N');
   await button(page, 'Approve and carry out').click();
-  await page.getByText('a value that it would set was changed after it was made').waitFor();
+  await page.getByText('its record was corrected after it was made').waitFor();
   assert.equal(await button(page, 'Approve and carry out').count(), 0);
 
   const request = askToMend();
@@ -153,5 +156,38 @@ test('the desk asks before it ends a request, and tells its approver and its aut
   await page.getByRole('row').filter({ hasText: 'Lapsed' }).filter({ hasText: 'B-1' }).first().getByRole('button').click();
   await page.getByText('Its record was hidden from other offices.').waitFor();
   await page.getByRole('link', { name: 'Open the record' }).click();
-  await button(page, 'Show to other offices').waitFor();
+  await button(page, 'Revoke').click();
+  await button(page, 'Revoke this certificate').waitFor();
+  office('records', 'suspend', 'B-1', '--ground', 'fraud', '--yes', '--office', 'N');
+  await button(page, 'Revoke this certificate').click();
+  await page.getByText('somebody has changed this record since you opened it').waitFor();
+
+  await page.getByRole('link', { name: 'Search permissions' }).click();
+  await page.getByText('only a clerk who works for all offices can change them').waitFor();
+});
+
+test('an adoption waits until the clerk has decided about each value of a replaced parent', async () => {
+  const own = startNetwork('THA-DOPA');
+  const [registrar, file] = [own.profile('THA-DOPA', 'registrar'), join(own.folder, 'birth.json')];
+  const records = (...args) => JSON.parse(symbolon('--json', 'records', ...args, '--profile', registrar));
+  const mother = { mother_family_name: 'Wongsa', mother_given_name: 'Orn', mother_personal_number: '3100500222222' };
+  writeFileSync(file, JSON.stringify({ registration_number: 'B-1', registration_date: '2024-06-01', family_name: 'Wongsa', given_name: 'Malee', sex: 'F', birth_date: '2024-05-06', ...mother }));
+  records('add', file, '--type', 'birth', '--keep-years', '110', '--yes');
+  const page = await open((await startDesk(registrar)).address);
+  await page.getByRole('navigation').getByRole('link', { name: 'Find a record' }).click();
+  await page.getByRole('searchbox').fill('B-1');
+  await button(page, 'Find').click();
+  await button(page, 'Correct').click();
+  await page.locator('#mother_family_name').fill('Srisuk');
+  await button(page, 'Continue').click();
+  await page.getByRole('radio', { name: /^Adoption The ledger/ }).check();
+  await page.getByRole('checkbox', { name: /Orn/ }).check();
+  await button(page, 'Correct this record').click();
+  await page.getByText('Change this value, or tick that it stays.').waitFor();
+  await checkAccess(page);
+  await page.getByRole('checkbox', { name: /3100500222222/ }).check();
+  await button(page, 'Correct this record').click();
+  await button(page, 'Correct').waitFor();
+  const { restricted, attributes } = records('show', 'B-1');
+  assert.deepEqual([restricted, attributes.mother_family_name], [true, 'Srisuk']);
 });

@@ -372,7 +372,8 @@ test('a clerk repeats an adoption that a restore has lost', async () => {
   const json = (...args) => JSON.parse(symbolon('--json', ...args, ...own));
   symbolon('records', 'backup', '--out', file('before-adoption'), ...passphrase, ...own);
   const { number } = json('records', 'show', '--id', '2');
-  symbolon('records', 'correct', number, '--adoption', '--set', 'mother_given_name=Joy', '--yes', ...own);
+  const mother = ['given_name=Joy', 'given_name_latin=Joy', 'family_name_latin=Das'].map((one) => `--set=mother_${one}`);
+  symbolon('records', 'correct', number, '--adoption', ...mother, '--yes', ...own);
   for (const name of ['', '-wal', '-shm']) rmSync(join(own[1], `../records.vault${name}`), { force: true });
   symbolon('records', 'restore', file('before-adoption'), ...passphrase, ...own);
   symbolon('records', 'waiting', '--revoke-lost', '--yes', ...own);
@@ -387,6 +388,7 @@ test('a clerk repeats an adoption that a restore has lost', async () => {
   await page.getByLabel('Mother: given names', { exact: true }).fill('Joy');
   await button(page, 'Continue').click();
   assert(await page.getByRole('radio', { name: /^Adoption The ledger/ }).isChecked());
+  for (const stays of await page.locator('[id^=stays-]').all()) await stays.check();
   await button(page, 'Correct this record').click();
   await page.waitForURL(/#records\/\d+$/);
   assert.equal(json('records', 'show', number).attributes.mother_given_name, 'Joy');

@@ -228,6 +228,8 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await submit('adoption');
     await ben.look('adoption');
     await ben.press('approvals.carry_out');
+    await ben.says('approvals.done');
+    office('records', 'unrestrict', 'S-12', '--office=D', '--yes');
   });
 
   day('a supervisor adds, moves, resets and removes a clerk, and a second person holds half of each passphrase', async () => {
@@ -444,11 +446,12 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await ana.press('staff.ask');
     await ana.says('trouble.approval_needed');
     await ana.says('undecided.why');
-    await deputy.task('to_approve');
-    assert.match(await deputy.text(), /Wongsa[^]*Srisuk/);
-    await deputy.look('lost-adoption-request');
-    await deputy.press('approvals.carry_out');
-    await deputy.says('approvals.done');
-    assert.equal(office('records', 'show', 'S-7').attributes.mother_family_name, 'Srisuk');
+    const ben = await logIn('ben'); // The adoption has hidden the record from the deputy.
+    await ben.task('to_approve');
+    assert.match(await ben.text(), /Wongsa[^]*Srisuk/);
+    await ben.look('lost-adoption-request');
+    await ben.press('approvals.carry_out');
+    await ben.says('approvals.done');
+    assert.equal(office('records', 'show', 'S-7', '--office=D').attributes.mother_family_name, 'Srisuk');
   });
 }

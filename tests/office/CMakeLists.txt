@@ -42,6 +42,7 @@ symbolon_long_test(seeds guarantees symbolon-world-sim --guarantees --seconds 90
 symbolon_long_test(seeds guarantees_on_postgres ${world_on_postgres} --guarantees --seconds 300)
 symbolon_long_test(seeds crashes symbolon-world-sim --sweep 8 0 200)
 symbolon_long_test(seeds crashes_on_postgres ${world_on_postgres} --sweep 1 0 120)
+symbolon_long_test(seeds retries_on_postgres ${world_on_postgres} --fixed late_retries)
 set_property(TEST long.world long.crashes long.crashes_on_postgres PROPERTY TIMEOUT 4000)
 symbolon_test(office.faults_fit_the_code ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/world/plant.py --check)
 symbolon_long_test(seeds office_faults ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/world/plant.py ${CMAKE_BINARY_DIR})

@@ -197,6 +197,21 @@ class ClerkCalls(notices_test.Offices):
                                                *({'symbol': name} for name in names), options=('-H', AUTH, '--schema', schema))
         self.assertEqual((['files' in reply for reply in replies], wrong), ([True] * len(names), ''))
 
+    def test_a_change_names_its_revision_and_a_rule_binds_unnamed_callers(self):
+        (self.net.folder / 'passphrase').write_text('a long passphrase of a clerk\n')
+        for name in ('Ann', 'Ben'):
+            self.must(THA, 'clerk', 'add', name, '--new-passphrase-file', self.net.folder / 'passphrase')
+        self.serve()
+        record = {'attestationNumber': self.birth}
+        seen = self.call('suspend', ground='lost', **record)['revision']
+        self.call('suspend', ground='fraud', **record)
+        self.assertEqual(self.error('reinstate', cause='lost', revision=seen, **record), (400, 'record_changed'))
+        self.must(THA, 'clerk', 'rule', 'revoke')
+        self.assertEqual(self.error('revoke', TOKEN, **record), (400, 'named_token_needed'))
+        self.must(THA, 'clerk', 'rule', 'revoke', '--exempt-unnamed')
+        self.call('revoke', TOKEN, **record)
+        self.assertEqual(self.status(self.birth), 'revoked')
+
     def test_approvals(self):
         second = self.token('Supervisor', 'approve')
         (self.net.folder / 'passphrase').write_text('a long passphrase of a clerk\n')

@@ -92,8 +92,9 @@ class Service(unittest.TestCase):
 
         (folder / 'codes').write_text(f'{self.code}\n\n{json.loads((folder / "born.json").read_text())["code"]}\n')
         recheck = [SAMPLES / 'examples' / 'recheck', self.net.profile('PHL-PSA', 'verifier'), 'kept', 'codes']
-        self.assertEqual(subprocess.check_output(recheck, cwd=folder, text=True, env={**os.environ, 'PATH': buf.PATH}),
-                         'line 3: revoked\n')
+        done = subprocess.run(recheck, cwd=folder, text=True, env={**os.environ, 'PATH': buf.PATH}, stdout=subprocess.PIPE,
+                              check=False)
+        self.assertEqual((done.returncode, done.stdout), (1, 'line 3: revoked\n'))
 
     def test_the_samples_with_stock_grpc_libraries(self):
         sources, generated = SAMPLES / 'examples' / 'grpc', self.net.folder

@@ -238,6 +238,21 @@ class StockClient(unittest.TestCase):
             requests.put(None)
             self.assertEqual([one.reason for one in verdicts], ['accepted'])
 
+    def test_removing_a_token_ends_its_stream(self) -> None:
+        token = self.net.must('clerk', 'token', 'airline', '--may', 'verify', '--profile', self.office.profile)['token']
+        served = Served(self.office.profile)
+        self.addCleanup(served.end)
+        requests: queue.Queue[Any] = queue.Queue()
+        self.addCleanup(requests.put, None)
+        with grpc.insecure_channel(served.grpc) as channel:
+            stream = channel.stream_stream('/symbolon.service.v1.Verifier/VerifyStream', self.pb.VerifyRequest.SerializeToString,
+                                           self.pb.Verdict.FromString)
+            verdicts = stream(iter(requests.get, None), metadata=[('authorization', f'Bearer {token}')], timeout=WAIT)
+            requests.put(self.pb.VerifyRequest(code=self.valid['code']))
+            self.assertEqual(next(verdicts).reason, 'accepted')
+            self.net.must('clerk', 'remove', 'airline', '--profile', self.office.profile)
+            self.assertEqual(verdicts.code(), grpc.StatusCode.UNAUTHENTICATED)
+
     def test_the_sample_receives_50_certificates_with_an_emblem(self) -> None:
         emblem = self.net.folder / 'emblem.png'
         emblem.write_bytes(png(200, random.Random(1).randbytes(200 * 200 * 3)))

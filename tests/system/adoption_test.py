@@ -36,9 +36,9 @@ class Adoption(unittest.TestCase):
 
         spelling, _ = correct(1, '--set=given_name=Darra')
         self.assertEqual([one['kind'] for one in spelling], ['status', 'batch'])
-        adoption, remarks = correct(2, '--adoption', *NEW_FAMILY)
+        adoption, remarks = correct(2, '--adoption', *NEW_FAMILY, '--set=personal_number=7000000000002')
         self.assertEqual((adoption, remarks), (spelling, ''))
-        unlinked, remarks = correct(3, '--unlinked', *NEW_FAMILY)
+        unlinked, remarks = correct(3, '--unlinked', *NEW_FAMILY, '--set=personal_number=7000000000003')
         self.assertNotEqual(unlinked, spelling)
         self.assertRegex(remarks, 'warning: with --unlinked.*Use --adoption')
 

@@ -62,7 +62,7 @@ class Backups(unittest.TestCase):
                         self.words], input=backup.read_bytes(), stdout=subprocess.DEVNULL, check=True)
         self.assertEqual([file.read_text() for file in (self.folder / 'piped').rglob('*.key')], ['secret'])
 
-    def test_a_restore_asks_twice_and_a_job_goes_on(self):
+    def test_a_restore_asks_twice_and_drops_no_passphrase_unasked(self):
         profile, backup = self.net.profile(THA, 'registrar'), self.folder / 'vault.backup'
         office, locked = ('--profile', profile), ('--passphrase-file', self.words)
         table, mapping = write_births(self.folder, 1)
@@ -92,10 +92,12 @@ class Backups(unittest.TestCase):
         self.assertEqual(type_at_restore(words, words, words + ' '), (0, True))
         self.assertTrue(is_locked())
         self.net.must('records', 'list', *locked, *office)
-        for given, keeps_lock in (locked, True), ((), False), (('--passphrase-file', self.folder / 'missing'), False):
+        missing = ('--passphrase-file', self.folder / 'missing')
+        for given, code in (locked, 0), ((), 2), (missing, 2), (('--remove-passphrase',), 0):
             lose_vault()
             done = symbolon('records', 'restore', backup, '--backup-passphrase-file', self.words, *given, *office)
-            self.assertEqual((done.code, is_locked(), 'had a passphrase' in done.err), (0, keeps_lock, not keeps_lock))
+            self.assertEqual((done.code, (profile.parent / 'records.vault').exists()), (code, code == 0), done.out)
+            self.assertEqual(is_locked(), given == locked)
 
     def test_a_restore_of_keys_names_the_next_step(self):
         for role, advice in ('node', [True, False]), ('registrar', [False, True]):

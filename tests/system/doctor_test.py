@@ -248,6 +248,10 @@ class Servers(Doctor):
         offline = net.must('audit', '--bundle', net.folder / 'export', '--trust', net.folder / 'trust.json')
         self.assertEqual(offline['missing']['proved_by'], 'the trust bundle')
         self.assertIsNone(net.audit().json['missing'])
+        report = net.folder / 'report.json'
+        net.must('audit', *auditor, '--since', report)
+        report.write_text(report.read_text().replace(online['root'], '0' * 64))
+        self.assertIn('was edited', symbolon('audit', *auditor, '--since', report).out)
 
         self.assertIsNone(net.replace_node('KEN-CRS')['status_lists'])
         self.well('auditor')

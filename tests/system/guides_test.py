@@ -46,6 +46,25 @@ class Guides(Pages):
     test_nightly = test_notices = test_offices = test_offline = test_passports = test_recovery = Pages.follow
     test_stolen_computer = test_visas = Pages.follow
 
+    def test_refugees(self):
+        self.follow()
+        agency, host = (self.checkout.network.profile(name, 'registrar').parent for name in ('UNHCR-REG', 'THA-DOPA'))
+        sent = {file.parent.name for file in agency.glob('notices/outbox/*/*')}
+        self.assertEqual(sent, {'THA-DOPA', 'PHL-PSA', 'VNM-XNC'})  # The host state gets only the answer to its notice.
+        self.checkout.type('''cd $NET/UNHCR-REG/registrar
+for file in status.json $NET/death.json; do
+  sed -i 's/Karim/Uddin/; s/Nasima/Joya/; s/1990/1971/; s/00020/00021/; s/D-7/D-8/' $file
+done
+symbolon records add status.json --type protection_status --yes
+symbolon records correct 999-00000021 --set travel_document_number=R1200345 --yes    # somebody else's
+symbolon records add $NET/death.json --type death --yes
+{ symbolon --json notices release D-8 --to VNM-XNC || true; } | grep -q protected_person''')
+        self.checkout.type('''cd $NET/THA-DOPA/registrar
+symbolon notices add-partner $NET/BGD-ORG.card --agreement Convention --send death --country BGD --yes
+{ symbolon --json notices release D-7 --to BGD-ORG --nobody-has-fled || true; } | grep -q protected_person
+symbolon notices exchange''')
+        self.assertEqual(list(host.glob('notices/outbox/BGD-ORG/*')), [])
+
     def test_opencrvs(self):
         """The reader has an OpenCRVS with one birth, and has written office.toml for it."""
         office = self.checkout.network.profile('BGD-ORG', 'registrar').parent

@@ -1,6 +1,7 @@
 """Stories about people who have no documents with them, with five agencies and nothing but the command line."""
 import csv
 import datetime
+import json
 import os
 import shutil
 import signal
@@ -99,6 +100,18 @@ class Lookup(unittest.TestCase):
             told = symbolon('lookup', *typed.splitlines(), *asked[:-1], foreign)
             self.assertEqual(told.code, 2, told.out)
             self.assertIn('could learn for whom', told.out)
+
+    def test_a_child_who_knows_no_family_name_is_found_by_its_parents(self):
+        permit(self.net, 'PHL-PSA', '--add', 'birth:parents', '--budget', 'UNHCR-REG:birth:parents:registration:20')
+        child = {'given_name': 'Mercy', 'birth_date': '2020', 'mother_family_name': 'Akinyi', 'mother_given_name': 'Grace',
+                 'father_family_name': 'Otieno', 'father_given_name': 'Paul'}
+        file = self.net.folder / 'child.json'
+        file.write_text(json.dumps({**child, 'birth_date': '2020-03-04', 'family_name': 'Otieno', 'sex': 'F',
+                                    'registration_number': 'P-1', 'registration_date': '2020-03-10'}))
+        self.net.must('records', 'add', file, '--type', 'birth', '--keep-years', '100', '--yes',
+                      '--profile', self.net.profile('PHL-PSA', 'registrar'))
+        found = look(self.net, 'UNHCR-REG', 'PHL-PSA', 'birth', 'parents', *(f'{name}={value}' for name, value in child.items()))
+        self.assertEqual(found.json['found'], 'one', found.out)
 
     def test_a_stateless_person_whose_birthday_is_unknown(self):
         too_little = look(self.net, 'PHL-PSA', 'THA-DOPA', 'birth', 'strict', *MALI)

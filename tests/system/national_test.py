@@ -473,8 +473,8 @@ class Offices(State):
         self.assertEqual(served.error('revoke', {'attestationNumber': own}, token=court)[1], 'approval_needed')
         request, = self.must('clerk', 'requests')['requests']
         self.must('clerk', 'approve', request['request'], '--yes', *ben)
-        served.call('revoke', {'attestationNumber': other})
-        self.assertEqual([self.status('B-1'), self.status('B-2')], ['revoked', 'revoked'])
+        self.assertEqual(served.error('revoke', {'attestationNumber': other})[1], 'named_token_needed')
+        self.assertEqual([self.status('B-1'), self.status('B-2')], ['revoked', 'valid'])
         self.must('clerk', 'remove', 'hospital')
         wait_until(lambda: served.ask('/v1/publish', registration('B-1'), token=hospital)[0] == 401, 'the token to end')
 

@@ -46,34 +46,9 @@ absl::StatusOr<bool> IsEmptyVault(const ClientProfile& profile, const AskPassphr
   return next == office::kFirstRecord && !has_clerks;
 }
 
-struct RestoredLock {
-  bool has_passphrase = false;
-  std::string warning{};
-};
-
-// A job that has no passphrase to give must not lose its restore.
-absl::StatusOr<RestoredLock> LockAgain(office::Vault& vault, const AskPassphrase& ask,
-                                       const std::string& key_file) {
-  absl::StatusOr<std::string> passphrase =
-      ask ? ask() : WithReason(absl::FailedPreconditionError("none was given"), "passphrase_needed");
-  if (passphrase.ok()) {
-    const WipeOnExit wipe(*passphrase);
-    RETURN_IF_ERROR(vault.backups().ChangeLock(*passphrase, key_file));
-    return RestoredLock{true};
-  }
-  if (ReasonOf(passphrase.status()) != "passphrase_needed") return passphrase.status();
-  RETURN_IF_ERROR(vault.backups().ChangeLock("", key_file));
-  RETURN_IF_ERROR(vault.backups().NotePassphraseLost());
-  return RestoredLock{
-      false,
-      fmt::format("warning: the vault had a passphrase, but now opens without one, for whoever has {}. Run "
-                  "`symbolon records passphrase`. The restore could not set one: {}",
-                  key_file, std::string(passphrase.status().message()))};
-}
-
-// The copy opens with the backup's passphrase, and from then on with the kind of lock that the vault had.
-absl::StatusOr<RestoredLock> AdoptBackup(Context& context, const PlaceBackup& request,
-                                         const std::string& file) {
+// The copy opens with the backup's passphrase, and from then on with the kind of lock that the vault had. Returns
+// whether that is a passphrase.
+absl::StatusOr<bool> AdoptBackup(Context& context, const PlaceBackup& request, const std::string& file) {
   const office::Opener opener = OpenerOf(context.profile(), request.backup_passphrase);
   ASSIGN_OR_RETURN(const office::VaultOfBackup opened, office::UnpackBackup(request.backup, opener, file));
   office::Vault& vault = *opened.vault;
@@ -86,9 +61,15 @@ absl::StatusOr<RestoredLock> AdoptBackup(Context& context, const PlaceBackup& re
   }
   const office::OfficeLog::As acting(vault.log(), {actor});
   RETURN_IF_ERROR(vault.backups().NoteRestored());
-  if (opened.had_passphrase) return LockAgain(vault, request.new_passphrase, opener.key_file);
-  RETURN_IF_ERROR(vault.backups().ChangeLock("", opener.key_file));
-  return RestoredLock();
+  const bool keeps_passphrase =
+      (opened.had_passphrase || request.add_passphrase) && !request.remove_passphrase;
+  if (keeps_passphrase && !request.new_passphrase)
+    return WithReason(absl::FailedPreconditionError("the restored vault needs a passphrase"),
+                      "passphrase_needed");
+  ASSIGN_OR_RETURN(std::string passphrase, keeps_passphrase ? request.new_passphrase() : std::string());
+  const WipeOnExit wipe(passphrase);
+  RETURN_IF_ERROR(vault.backups().ChangeLock(passphrase, opener.key_file));
+  return keeps_passphrase;
 }
 
 // The events are in the order of the ledger.
@@ -242,15 +223,16 @@ absl::StatusOr<Done> PlaceBackup::Run(Context& context) const {
       std::filesystem::remove(unfinished + ending, error);
   };
   remove_unfinished();  // A restore may have been killed.
-  const absl::StatusOr<RestoredLock> lock = AdoptBackup(context, *this, unfinished);
-  if (!lock.ok()) {
+  const absl::StatusOr<bool> has_passphrase = AdoptBackup(context, *this, unfinished);
+  if (!has_passphrase.ok()) {
     remove_unfinished();
-    if (ReasonOf(lock.status()) == "wrong_passphrase") {
-      return WithReason(absl::InvalidArgumentError(fmt::format("{}. {}", std::string(lock.status().message()),
-                                                               office::kTryOriginalPassphraseFile)),
-                        "wrong_passphrase");
+    if (ReasonOf(has_passphrase.status()) == "wrong_passphrase") {
+      return WithReason(
+          absl::InvalidArgumentError(fmt::format("{}. {}", std::string(has_passphrase.status().message()),
+                                                 office::kTryOriginalPassphraseFile)),
+          "wrong_passphrase");
     }
-    if (!absl::IsDataLoss(lock.status())) return lock.status();
+    if (!absl::IsDataLoss(has_passphrase.status())) return has_passphrase.status();
     return absl::DataLossError(backup +
                                " is cut off or damaged, or is no backup: copy it again, or take another");
   }
@@ -262,8 +244,7 @@ absl::StatusOr<Done> PlaceBackup::Run(Context& context) const {
   if (error) return absl::InternalError(fmt::format("renaming {}: {}", unfinished, error.message()));
   RETURN_IF_ERROR(files::SyncDirectory(std::filesystem::absolute(profile.vault_file).parent_path().string()));
   // ChangeLock has kept a copy.
-  if (lock->has_passphrase) std::filesystem::remove(OpenerOf(profile, nullptr).key_file, error);
-  if (!lock->warning.empty()) context.options().warn(lock->warning);
+  if (*has_passphrase) std::filesystem::remove(OpenerOf(profile, nullptr).key_file, error);
   return Done();
 }
 

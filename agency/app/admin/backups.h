@@ -27,9 +27,10 @@ struct PlaceBackup {
   // The clerk to log instead of the caller. The clerk is authenticated against the backup, since there is no vault yet.
   std::string clerk{};
   AskPassphrase clerk_passphrase{};
-  // Asked only if the vault had a passphrase. If this is null, or fails with the reason `passphrase_needed`, the vault
-  // gets a key file instead, and the caller a warning.
+  // Asked if the vault is to have a passphrase. Without an answer, nothing is restored.
   AskPassphrase new_passphrase{};
+  bool remove_passphrase = false;  // The vault gets a key file in place of its passphrase.
+  bool add_passphrase = false;     // The vault gets one even if the backup is from before it had one.
   using Reply = Done;
   absl::StatusOr<Reply> Run(Context& context) const;
 };

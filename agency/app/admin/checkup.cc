@@ -27,6 +27,7 @@
 #include "client/profile/ownership.h"
 #include "files/atomic_file.h"
 #include "ledger/members/offices.h"
+#include "office/executor/begin.h"
 #include "office/executor/lookup_tags.h"
 #include "office/model/waiting_changes.h"
 #include "office/national/token_reach.h"
@@ -369,15 +370,38 @@ absl::Status CheckVault(const ClientProfile& profile, const ledger::Trust& trust
   return CheckLists(profile, trust, *vault, checkup);
 }
 
-// A new office gets its vault with its first record.
-bool HasPublished(const ClientProfile& profile, const ledger::Registry& registry) {
+// Returns how many transactions of the office's keys the ledger has, or 0 if no node tells.
+uint64_t CountTransactions(const ClientProfile& profile, const ledger::Registry& registry) {
   const auto client = Connect(profile);
   const ledger::Agency* const agency = registry.FindAgency(profile.agency);
-  return client.ok() && agency != nullptr &&
-         std::ranges::any_of(agency->batch_keys, [&](const ledger::BatchKey& key) {
-           return ledger::OfficeOfKey(key.id) == OfficeOf(profile) &&
-                  (*client)->NextSequence(profile.agency, key.id).value_or(0) > 1;
-         });
+  if (!client.ok() || agency == nullptr) return 0;
+  uint64_t count = 0;
+  for (const ledger::BatchKey& key : agency->batch_keys) {
+    if (ledger::OfficeOfKey(key.id) == OfficeOf(profile))
+      count += (*client)->NextSequence(profile.agency, key.id).value_or(1) - 1;
+  }
+  return count;
+}
+
+// The comparison waits for the office's turn, so it runs only if the counts differ. A batch that waits would look lost.
+absl::Status CheckVaultIsCurrent(Context& context, const ledger::Registry& registry, Checkup& checkup) {
+  if (checkup.Has("no_node") || checkup.Has("lost_attestations") || checkup.Has("batch_key"))
+    return absl::OkStatus();
+  office::Vault& vault = context.vault();
+  const uint64_t on_ledger = CountTransactions(context.profile(), registry);
+  ASSIGN_OR_RETURN(const uint64_t known, vault.network().KnownSequence());
+  ASSIGN_OR_RETURN(const bool is_restoring, office::RecoveryNotes(vault).IsRestoring());
+  ASSIGN_OR_RETURN(const bool is_recovering, office::RecoveryNotes(vault).HasLostBatchToRevoke());
+  if (on_ledger <= known || is_restoring || is_recovering) return absl::OkStatus();
+  RETURN_IF_ERROR(context.OpenRegistrar());
+  ASSIGN_OR_RETURN(const auto pending, vault.outbox().Pending());
+  absl::Status current =
+      pending.empty() ? office::CheckNothingLost(context.registrar(), vault) : absl::OkStatus();
+  if (ReasonOf(current) != office::kLostAttestations) return current;
+  checkup.Urgent("database", office::kLostAttestations,
+                 "The ledger has left this vault behind. " + Said(current),
+                 "Use the office's newest vault, or follow docs/guides/recovery.md");
+  return absl::OkStatus();
 }
 
 absl::Status CheckOffice(const ClientProfile& profile, const ledger::Trust& trust, Context& context,
@@ -400,11 +424,13 @@ absl::Status CheckOffice(const ClientProfile& profile, const ledger::Trust& trus
   }
   CheckKeys(profile, trust, checkup);
   checkup.Covers("database");
+  // A new office gets its vault with its first record.
   const bool is_new =
-      !HasVault(profile) && (checkup.Has("no_node") || !HasPublished(profile, trust.registry()));
+      !HasVault(profile) && (checkup.Has("no_node") || CountTransactions(profile, trust.registry()) == 0);
   if (is_new || !quick.is_readable) return absl::OkStatus();
   absl::Status checked = CheckVault(profile, trust, context, reads_all, checkup);
   if (checked.ok() && reads_all) checked = CheckDecisions(context, checkup);
+  if (checked.ok() && reads_all) checked = CheckVaultIsCurrent(context, trust.registry(), checkup);
   if (!checked.ok()) checkup.Add(FaultOfOffice(profile, checked));
   return absl::OkStatus();
 }

@@ -60,10 +60,10 @@ absl::StatusOr<ImportClerks::Reply> ImportClerks::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault({.create = true, .any_network = true}));
   ASSIGN_OR_RETURN(const auto done,
                    WithEncodingsShown(context, file, office::ImportStaff(context.vault(), file, said, out)));
-  return Reply{done.added,      done.added == 0 ? std::nullopt : std::optional(out),
-               done.left_out,   done.leavers,
-               {done.account},  done.moved,
-               done.added_again};
+  return Reply{done.added,         done.added == 0 ? std::nullopt : std::optional(out),
+               done.left_out,      done.leavers,
+               {done.account},     done.moved,
+               done.removed_before};
 }
 
 absl::StatusOr<AddToken::Reply> AddToken::Run(Context& context) const {
@@ -112,7 +112,7 @@ absl::StatusOr<StaffName> MoveClerk::Run(Context& context) const {
 
 absl::StatusOr<StaffName> ReadmitClerk::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault({.any_network = true}));
-  RETURN_IF_ERROR(office::Staff(context.vault()).Readmit(name));
+  RETURN_IF_ERROR(office::Readmit(context.vault(), name));
   return Reply{name};
 }
 
@@ -162,8 +162,11 @@ absl::StatusOr<ListStaff::Reply> ListStaff::Run(Context& context) const {
     if (member.is_removed) listed.removed = true;
     reply.clerks.push_back(std::move(listed));
   }
-  ASSIGN_OR_RETURN(const auto rules, office::Approvals(vault, NowMs()).Rules());
-  for (const auto& [act, above] : rules) reply.rules.push_back({std::string(ActName(act)), above});
+  ASSIGN_OR_RETURN(const auto rules, office::Approvals(vault, NowMs()).AllRules());
+  for (const auto& [act, above] : rules.all) {
+    reply.rules.push_back({std::string(ActName(act)), above});
+    if (rules.exempting_unnamed.contains(act)) reply.rules.back().exempt_unnamed = true;
+  }
   return reply;
 }
 
@@ -172,7 +175,8 @@ absl::StatusOr<ApprovalRule> SetApprovalRule::Run(Context& context) const {
   if (!named) return absl::InvalidArgumentError("no act has this name");
   RETURN_IF_ERROR(context.OpenVault({.any_network = true}));
   ApprovalRule rule{act, off ? std::nullopt : std::optional(above)};
-  RETURN_IF_ERROR(office::Approvals(context.vault(), NowMs()).SetRule(*named, rule.above));
+  if (exempt_unnamed && !off) rule.exempt_unnamed = true;
+  RETURN_IF_ERROR(office::Approvals(context.vault(), NowMs()).SetRule(*named, rule.above, exempt_unnamed));
   return rule;
 }
 

@@ -18,7 +18,8 @@ struct ApprovalRule {
   std::string act;
   // How many records in 24 hours need no approval. Unset if the rule was removed.
   std::optional<uint64_t> above;
-  SYMBOLON_FIELDS(act, above);
+  Omittable<bool> exempt_unnamed{};  // The rule does not bind callers of the service without a named token.
+  SYMBOLON_FIELDS(act, above, exempt_unnamed);
 };
 
 // Creates a log-in for a person. From then on, the desk (the web interface) requires everybody to log in.
@@ -49,8 +50,8 @@ struct ImportClerks {
     std::vector<std::string> leavers{};
     TableAccountView table{};
     std::vector<std::string> moved{};
-    std::vector<std::string> added_again{};  // the added people whose names were removed before
-    SYMBOLON_FIELDS(added, file, left_out, leavers, table, moved, added_again);
+    std::vector<std::string> removed_before{};  // These people are left out until somebody readmits them.
+    SYMBOLON_FIELDS(added, file, left_out, leavers, table, moved, removed_before);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
@@ -143,6 +144,7 @@ struct SetApprovalRule {
   std::string act{};
   uint64_t above = 0;
   bool off = false;
+  bool exempt_unnamed = false;  // as in ApprovalRule
   using Reply = ApprovalRule;
   absl::StatusOr<Reply> Run(Context& context) const;
 };

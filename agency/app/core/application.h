@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,6 +15,7 @@
 #include "client/nodes/newest_head.h"
 #include "client/observer.h"
 #include "identity/verify_presentation.h"
+#include "office/model/keyed_call.h"
 
 namespace symbolon::office {
 class OpenIdProvider;
@@ -100,6 +102,8 @@ struct CallOptions {
   std::function<void(const RequestRemark&)> remark{};
   // Makes an act that would end waiting requests fail with `ends_requests` instead, so that a page can ask. It needs `remark`.
   bool keeps_requests = false;
+  // Set if the call has an idempotency key, which the vault then stores with its act.
+  std::optional<office::KeyedCall> keyed_call{};
 };
 
 struct ApplicationOptions {

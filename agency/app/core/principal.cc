@@ -42,6 +42,7 @@ const std::vector<RightRule>& RightRules() {
       {Right::kDeliverNotice, "notice", kBasic, kNobody},
       {Right::kOffer, "offer", kBasic},
       {Right::kRead, "read", kIfGranted},
+      {Right::kPrintAnywhere, "print_anywhere", kIfGranted},
       {Right::kExport, "export", kIfGranted},
       {Right::kReissue, "reissue", kIfGranted},
       {Right::kDeduplicate, "deduplicate", kIfGranted},
@@ -132,6 +133,7 @@ Principal Principal::NamedToken(office::Actor actor, const std::set<std::string>
 
 Principal Principal::UnnamedToken(office::Actor actor) {
   const auto holds = [](const RightRule& rule) { return rule.token == RightRule::kBasic; };
+  actor.is_unnamed_token = true;
   return {std::move(actor), Channel::kService, TokenRightsWhere(holds)};
 }
 

@@ -23,6 +23,7 @@ enum class Right : uint8_t {
   kRead,        // search and see records, and the office's pending tasks
   kPublish,
   kPrint,
+  kPrintAnywhere,  // print and export records of other offices
   kExport,
   kOffer,  // issue a credential to a wallet
   kCorrect,

@@ -30,7 +30,7 @@ void RecordState::AddLedgerStatus(const std::string& on_ledger) {
 }
 
 absl::StatusOr<RecordState> StateInVault(office::Vault& vault, const office::Version& version) {
-  RecordState state{"revoked"};
+  RecordState state{.status = "revoked", .revision = version.revision};
   ASSIGN_OR_RETURN(state.unsent, vault.outbox().IsUnsent(version));
   if (version.standing != office::Standing::kValid) return state;
   ASSIGN_OR_RETURN(const bool is_suspended, vault.records().IsSuspended(version.attestation));

@@ -59,9 +59,11 @@ struct RecordState {
   bool is_current =
       false;             // The record is on the ledger and not revoked, so it can be changed and handed out.
   bool offline = false;  // The ledger was asked, and no node has answered.
+  // Every act on the record raises this number. A change that names it fails if the record has changed since.
+  uint64_t revision = 0;
   // Only ShowRecord gives this. In a list, each open task would cost several round trips to a database server.
   Omittable<OpenTasks> open{};
-  SYMBOLON_FIELDS(status, unsent, is_current, offline, open);
+  SYMBOLON_FIELDS(status, unsent, is_current, offline, revision, open);
 
   // Takes the ledger's status into account, which is empty if no node has answered. A record is valid only if the
   // vault and the ledger agree on that, or if its reinstatement is unsent.

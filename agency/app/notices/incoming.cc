@@ -17,6 +17,7 @@
 #include "office/admission/expired.h"
 #include "office/notices/decisions.h"
 #include "office/notices/outbox.h"
+#include "office/notices/protection.h"
 #include "office/vault/approvals/approvals.h"
 #include "office/vault/offices/offices.h"
 
@@ -143,6 +144,9 @@ absl::Status ListOutgoing(Context& context, office::Dispatch::State state, const
       one.restricted = view.restricted;
       one.attributes.emplace(view.attributes);
       one.person = office::NamesAndDates(view.record);
+      ASSIGN_OR_RETURN(const office::Partner partner, office::FindPartner(context.vault(), one.partner));
+      ASSIGN_OR_RETURN(const auto clearance, office::ClearanceOf(context.vault(), partner, view.record));
+      one.needs_statement = clearance.NeedsStatementFor(partner);
     }
     reply.dispatches.push_back(std::move(one));
   }

@@ -38,8 +38,9 @@ struct OutgoingNotice {
   std::optional<Attributes> attributes{};
   std::string person{};
   bool restricted = false;
+  bool needs_statement = true;  // A release needs the statement that nobody in the record has fled.
   SYMBOLON_FIELDS(id, partner, state, since, kind, number, may_have_left, refusal, problem, record_type,
-                  attributes, restricted);
+                  attributes, restricted, needs_statement);
 };
 
 // Matches new deaths against the vault's records, and lists up to 100 notices for each value of `state`. A missing

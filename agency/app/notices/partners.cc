@@ -1,14 +1,18 @@
 #include "app/notices/partners.h"
 
 #include <absl/strings/ascii.h>
+#include <absl/strings/str_replace.h>
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 
 #include "app/core/context.h"
 #include "client/files.h"
+#include "client/online/lookup.h"
 #include "files/atomic_file.h"
+#include "identity/visa.h"
 #include "office/notices/courier.h"
 #include "office/notices/outbox.h"
 #include "office/notices/protection.h"
@@ -35,6 +39,39 @@ absl::StatusOr<SelectedDispatch> SelectDispatch(Context& context, const Dispatch
   const bool has_id = request.id.size() == 1 && request.id[0] != RecordId();
   ASSIGN_OR_RETURN(const RecordId id, has_id ? request.id[0] : request.SelectOne(context));
   return SelectedDispatch{{context.vault(), NowMs()}, std::move(partner), id};
+}
+
+absl::StatusOr<std::set<uint64_t>> DocumentsAt(const ClientProfile& profile, const office::Partner& partner,
+                                               const char* by, const std::vector<std::string>& said) {
+  ASSIGN_OR_RETURN(LookupWish wish, WishFor("travel_document", {by}));
+  wish.issuers = {partner.address.agency};
+  wish.purpose = "registration";
+  wish.linearizable = true;
+  RETURN_IF_ERROR(AddPerson(said, wish));
+  ASSIGN_OR_RETURN(const auto findings, LookUp(profile, wish));
+  RETURN_IF_ERROR(findings[0][0].why);
+  std::set<uint64_t> attestations;
+  for (const identity::PresentationResult& found : findings[0][0].records) {
+    if (found.facts) attestations.insert(found.facts->attestation_number.value());
+  }
+  return attestations;
+}
+
+// The look-ups are blind, so a partner that has not issued the document learns nothing. The second one keeps a mistyped number
+// from leading to somebody else's issuer.
+absl::StatusOr<bool> HasIssued(const ClientProfile& profile, const office::Partner& partner, ByteView number,
+                               const identity::Record& holder) {
+  ASSIGN_OR_RETURN(const std::set<uint64_t> with_number,
+                   DocumentsAt(profile, partner, "document",
+                               {"issuing_state=" + identity::StateOfAgency(partner.address.agency),
+                                fmt::format("document_number={}", number)}));
+  if (with_number.empty()) return false;
+  std::vector<std::string> person;
+  for (const char* const name : {"family_name_latin", "given_name_latin", "birth_date", "sex"})
+    person.push_back(
+        fmt::format("{}={}", name, absl::StrReplaceAll(std::string(holder.Get(name)), {{"<", " "}})));
+  ASSIGN_OR_RETURN(const std::set<uint64_t> of_holder, DocumentsAt(profile, partner, "no_place", person));
+  return std::ranges::any_of(with_number, [&](uint64_t one) { return of_holder.contains(one); });
 }
 
 }  // namespace
@@ -65,6 +102,11 @@ absl::StatusOr<CardReply> AddPartner::Run(Context& context) const {
   ASSIGN_OR_RETURN(office::Courier courier, OpenCourier(context, {.create = true}));
   office::Partner partner{terms};
   ASSIGN_OR_RETURN(partner.address, courier.ReadCard(text));
+  const std::string state = identity::StateOfAgency(partner.address.agency);
+  if (terms.is_protection_agency && !state.empty() &&
+      state != identity::StateOfAgency(context.profile().agency))
+    return absl::InvalidArgumentError(fmt::format(
+        "{} belongs to another state, so it cannot be your protection agency", partner.address.agency));
   if (!token_file.empty()) {
     ASSIGN_OR_RETURN(const Bytes token, files::ReadWholeFile(token_file, kMaxProfileBytes));
     partner.token = std::string(absl::StripAsciiWhitespace(token));
@@ -117,8 +159,18 @@ absl::StatusOr<ReleaseNotice::Reply> ReleaseNotice::Run(Context& context) const 
   by_id.id = {one.id};
   context.SaveIfApprovalNeeded(by_id);
   RETURN_IF_ERROR(context.OpenRegistrar());
-  RETURN_IF_ERROR(
-      one.outbox.ReleaseTo(context.registrar(), one.partner, one.id, {nobody_has_fled, requested, passport}));
+  const auto has_issued = [&](ByteView number) -> absl::StatusOr<bool> {
+    ASSIGN_OR_RETURN(const office::HeldRecord death, context.vault().records().Record(one.id));
+    const absl::StatusOr<bool> has = HasIssued(context.profile(), one.partner, number, death.record);
+    RETURN_IF_ERROR(Annotate(has.status(),
+                             "not released, because the partner must confirm that it has issued the "
+                             "travel document (docs/guides/refugees.md)"));
+    return *has;
+  };
+  RETURN_IF_ERROR(one.outbox.ReleaseTo(context.registrar(), one.partner, one.id,
+                                       {nobody_has_fled, requested, passport, has_issued}));
+  if (one.partner.is_protection_agency)
+    RETURN_IF_ERROR(office::RecallProtectedNotices(context.profile(), context.vault()));
   return Reply{one.id, to};
 }
 

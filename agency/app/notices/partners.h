@@ -101,7 +101,7 @@ struct DispatchRequest : RecordSelector {
 };
 
 // Approves sending the record to the partner, which counts as an export. Fails with `protected_person` if the record
-// names a refugee or another protected person; no option overrides that.
+// names a refugee or another protected person, of whom this partner may not hear; no option overrides that.
 struct ReleaseNotice : DispatchRequest {
   static constexpr Policy kPolicy{"notices release", Right::kDecideDeaths, Audit::kChange};
   bool nobody_has_fled = false;  // the caller states that no named person has sought protection

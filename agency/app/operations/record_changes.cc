@@ -16,7 +16,9 @@
 #include "office/tagging/tag_published.h"
 #include "office/vault/approvals/lapse_forecast.h"
 #include "office/vault/offices/offices.h"
+#include "office/vault/records/causes.h"
 #include "office/vault/records/withheld_grounds.h"
+#include "office/vault/staff/keyed_acts.h"
 
 namespace symbolon::app {
 namespace {
@@ -107,15 +109,18 @@ ChangeReply ReplyToChange(Context& context, Act act, const office::ChangeOutcome
 
 // The executor finds the record itself, so this needs no further connection to the vault.
 absl::StatusOr<ChangeReply> ChangeRepeatably(Context& context, const ChangeRequest& request,
-                                             const office::RecordChange& change,
+                                             office::RecordChange change,
                                              const office::GivenAttributes& corrected = {}) {
   if (request.attestation.size() != 1)
     return absl::InvalidArgumentError("a repeatable change takes one attestation");
+  change.revision = request.revision;
+  change.call = context.options().keyed_call;
   office::GivenChange mutation(change, request.attestation[0], corrected);
   RETURN_IF_ERROR(context.Submit(mutation));
   const office::RecordOutcome& changed = mutation.changed();
   ChangeReply reply{.act = change.act, .warnings = changed.warnings, .is_new = changed.is_new};
   if (changed.attestation) reply.attestation_number = *changed.attestation;
+  if (changed.is_repeated) reply.repeated = true;
   if (!mutation.outcome().causes.empty()) reply.causes = CauseNames(mutation.outcome().causes);
   return reply;
 }
@@ -173,15 +178,54 @@ absl::StatusOr<std::vector<RecordId>> SelectToChange(Context& context, const Rec
       "several expired records had this number: give --type or --attestation");
 }
 
+// It also finds a replaced version, so that the check of the revision can say what has happened.
+absl::StatusOr<std::vector<RecordId>> SelectNamedVersion(Context& context, AttestationNumber attestation) {
+  RETURN_IF_ERROR(context.OpenVault());
+  ASSIGN_OR_RETURN(const office::Version version, office::VersionOf(context.vault(), attestation));
+  return std::vector{version.id};
+}
+
+// The record that the call has named may be replaced or erased by now, so this comes before it is selected.
+absl::StatusOr<std::optional<ChangeReply>> FinishStoredAct(Context& context, const ChangeRequest& request,
+                                                           Act act) {
+  const std::optional<office::KeyedCall>& call = context.options().keyed_call;
+  if (!call) return std::nullopt;
+  RETURN_IF_ERROR(context.OpenVault());
+  ASSIGN_OR_RETURN(const std::optional<office::KeyedAct> stored,
+                   office::KeyedActs(context.vault()).Find(*call));
+  if (!stored) return std::nullopt;
+  std::optional<office::RecordOutcome> first;
+  RETURN_IF_ERROR(context.WithTurn([&](office::Registrar& registrar, office::Vault& vault) -> absl::Status {
+    RETURN_IF_ERROR(office::Executor(registrar).FinishPending().status());
+    ASSIGN_OR_RETURN(first, office::FindStoredOutcome(vault, call));
+    return absl::OkStatus();
+  }));
+  if (!first) return std::nullopt;  // The ledger has refused its batch.
+  office::ChangeOutcome outcome{request.attestation};
+  if (act == Act::kReissue) outcome.successor = first->attestation;
+  RETURN_IF_ERROR(context.OpenVault());
+  ASSIGN_OR_RETURN(office::Suspension suspension, office::SuspensionOf(context.vault(), stored->record));
+  outcome.causes = std::move(suspension.causes);
+  ChangeReply reply = ReplyToChange(context, act, outcome);
+  reply.repeated = true;
+  return reply;
+}
+
 absl::StatusOr<ChangeReply> ChangeSelected(Context& context, const ChangeRequest& request,
                                            office::RecordChange change,
                                            std::optional<AttestationNumber> survivor = {}) {
+  ASSIGN_OR_RETURN(std::optional<ChangeReply> repeated, FinishStoredAct(context, request, change.act));
+  if (repeated) return *std::move(repeated);
+  change.revision = request.revision;
+  change.call = context.options().keyed_call;
   const bool is_queued = request.yes && !survivor && context.connections().queue() != nullptr;
   if (!is_queued) {
     RETURN_IF_ERROR(context.OpenRegistrar());
     RETURN_IF_ERROR(office::BeginChange(context.registrar(), context.vault(), change.act));
   }
-  ASSIGN_OR_RETURN(change.ids, SelectToChange(context, request, change.act));
+  ASSIGN_OR_RETURN(change.ids, request.revision && request.attestation.size() == 1
+                                   ? SelectNamedVersion(context, request.attestation[0])
+                                   : SelectToChange(context, request, change.act));
   if (is_queued) {
     office::RecordMutation mutation(change);
     RETURN_IF_ERROR(context.Submit(mutation));
@@ -191,10 +235,10 @@ absl::StatusOr<ChangeReply> ChangeSelected(Context& context, const ChangeRequest
   const std::string named =
       request.preview && change.act != Act::kErase ? RegisterNumbersOf(context.vault(), change.ids) : "";
   ASSIGN_OR_RETURN(const auto ask, QuestionBeforeChange(context, change.act, change.ids, request));
-  ASSIGN_OR_RETURN(
-      const office::ChangeOutcome outcome,
-      survivor ? office::RevokeAsDuplicates(context.registrar(), context.vault(), change.ids, *survivor, ask)
-               : office::ChangeRecords(context.registrar(), context.vault(), change, ask));
+  ASSIGN_OR_RETURN(const office::ChangeOutcome outcome,
+                   survivor ? office::RevokeAsDuplicates(context.registrar(), context.vault(), change.ids,
+                                                         *survivor, request.revision, ask)
+                            : office::ChangeRecords(context.registrar(), context.vault(), change, ask));
   ChangeReply reply = ReplyToChange(context, change.act, outcome);
   reply.record = named;
   if (survivor && !reply.causes) reply.causes = CausesOfSurvivor(context, *survivor).value_or(reply.causes);
@@ -202,16 +246,23 @@ absl::StatusOr<ChangeReply> ChangeSelected(Context& context, const ChangeRequest
 }
 
 absl::StatusOr<RestrictRecord::Reply> RestrictSelected(Context& context, const RecordSelector& selector,
-                                                       bool restricted) {
+                                                       bool restricted, std::optional<uint64_t> revision) {
   // With the turn to sign, no correction can replace the record meanwhile.
   RETURN_IF_ERROR(context.OpenRegistrar());
+  const std::optional<office::KeyedCall>& call = context.options().keyed_call;
+  ASSIGN_OR_RETURN(const auto stored, office::FindStoredOutcome(context.vault(), call));
+  if (stored) return RestrictRecord::Reply{restricted, stored->attestation, {}, true};
   ASSIGN_OR_RETURN(const RecordId id, selector.SelectOne(context));
   ASSIGN_OR_RETURN(const office::Version version, context.vault().records().Get(id));
   ASSIGN_OR_RETURN(const RecordId newest, context.vault().records().NewestVersionOf(id));
   RETURN_IF_ERROR(context.vault().records().CheckMayChange(newest));
+  RETURN_IF_ERROR(
+      office::CheckRevision(context.vault(), restricted ? Act::kRestrict : Act::kUnrestrict, {id}, revision));
   if (restricted)
     RETURN_IF_ERROR(office::AskBeforeLapse(context.vault(), office::Intent::Of(Act::kRestrict, {newest})));
-  RETURN_IF_ERROR(office::RestrictRecord(context.vault(), id, restricted));
+  std::optional<office::KeyedAct> keyed;
+  if (call) keyed = office::KeyedActs(context.vault()).Of(*call, 0, id);
+  RETURN_IF_ERROR(office::RestrictRecord(context.vault(), id, restricted, keyed));
   ASSIGN_OR_RETURN(auto found_by, office::LookUpsThatFind(context.vault(), context.registrar(), newest));
   if (!restricted) office::TagWhatIsDue(context.vault(), context.registrar());
   return RestrictRecord::Reply{restricted, version.attestation, std::move(found_by)};
@@ -246,7 +297,9 @@ absl::StatusOr<FormCheck> CheckCorrection::Run(Context& context) const {
   office::RefuseForDoubts(found->admission.doubts, checked.outcome);
   if (found->admission.waits())
     checked.held = CaseOfRow({found->next.number, found->next.record}, {}, found->admission, {});
-  return DescribeCheck(context, checked);
+  ASSIGN_OR_RETURN(FormCheck check, DescribeCheck(context, checked));
+  if (!found->outcome.leftovers.empty()) check.leftovers = found->outcome.leftovers;
+  return check;
 }
 
 absl::StatusOr<ChangeReply> CorrectRecord::Run(Context& context) const {
@@ -299,13 +352,13 @@ absl::StatusOr<ChangeReply> RevokeDuplicates::Run(Context& context) const {
 }
 
 absl::StatusOr<RestrictRecord::Reply> RestrictRecord::Run(Context& context) const {
-  return RestrictSelected(context, *this, true);
+  return RestrictSelected(context, *this, true, revision);
 }
 
 absl::StatusOr<RestrictRecord::Reply> UnrestrictRecord::Run(Context& context) const {
   RETURN_IF_ERROR(context.Confirm(yes || !context.options().confirm, "All offices will see this record."));
   context.SaveIfApprovalNeeded(*this);
-  return RestrictSelected(context, *this, false);
+  return RestrictSelected(context, *this, false, revision);
 }
 
 absl::StatusOr<ChangeReply> ApproveAndChange(Context& context, uint64_t request, Act act,

@@ -33,10 +33,11 @@ struct ChangeReply {
   bool has_lookup_tags = false, is_on_server = false, had_reason = false;
   Omittable<std::vector<CauseSource>> sources{};  // the sources of `causes`
   Omittable<bool> stood_already{};  // whether the record was already suspended for the same cause
+  Omittable<bool> repeated{};       // An earlier call with the same idempotency key has made the change.
   // This names the changed records, as RegisterNumbersOf does. It is set only for a request with a preview, and not after an erasure.
   std::string record{};
   SYMBOLON_FIELDS(attestation_number, replaces, status, warnings, erased, attestation_numbers, lists_due,
-                  causes, sources, stood_already);
+                  causes, sources, stood_already, repeated);
 };
 
 struct ChangeRequest : RecordSelector {
@@ -46,7 +47,10 @@ struct ChangeRequest : RecordSelector {
   // is asked for. The request must select one attestation. The reply has only the attestation, `is_new`, causes and
   // warnings.
   bool repeatable = false;
-  SYMBOLON_MORE_FIELDS(RecordSelector, yes);
+  // If set, the change fails with `record_changed` unless the record still has this revision (RecordState). A suspension
+  // fails only if a reinstatement has come since.
+  std::optional<uint64_t> revision{};
+  SYMBOLON_MORE_FIELDS(RecordSelector, yes, revision);
   using Reply = ChangeReply;
 };
 
@@ -71,8 +75,8 @@ struct CorrectRecord : ChangeRequest {
   bool unlinked = false;
   // Set to "valid" to accept a correction that would otherwise be held for a clerk's decision.
   std::string decide{};
-  // The vault keeps the former identity from other offices, and lets no job bring it back. The ledger shows an
-  // ordinary correction, unless `unlinked` is set too.
+  // The record is hidden from other offices, and no job brings the former identity back. `set` must name each value of a
+  // replaced name or parent. The ledger shows an ordinary correction, unless `unlinked` is set too.
   bool adoption = false;
   std::vector<std::string> accept_doubts{};  // as in AddRecord
   SYMBOLON_MORE_FIELDS(ChangeRequest, set, unlinked, decide, adoption, accept_doubts);
@@ -127,19 +131,24 @@ struct EraseRecords : ChangeRequest {
 // Hides a record from the vault's other offices.
 struct RestrictRecord : RecordSelector {
   static constexpr Policy kPolicy{"records restrict", Right::kRestrict, Audit::kChange};
+  std::optional<uint64_t> revision{};  // as in ChangeRequest
+  SYMBOLON_MORE_FIELDS(RecordSelector, revision);
   struct Reply {
     bool restricted = false;
     std::optional<AttestationNumber> attestation_number;
     // The attribute sets (look-up profiles) by which other agencies can find the record.
     std::set<std::string> found_by{};
-    SYMBOLON_FIELDS(restricted, attestation_number, found_by);
+    Omittable<bool> repeated{};  // as in ChangeReply
+    SYMBOLON_FIELDS(restricted, attestation_number, found_by, repeated);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
 struct UnrestrictRecord : RecordSelector {
   static constexpr Policy kPolicy{"records unrestrict", Right::kRestrict, Audit::kChange};
-  bool yes = false;  // skips the confirmation prompt, which appears only at a terminal
+  bool yes = false;                    // skips the confirmation prompt, which appears only at a terminal
+  std::optional<uint64_t> revision{};  // as in ChangeRequest
+  SYMBOLON_MORE_FIELDS(RecordSelector, revision);
   using Reply = RestrictRecord::Reply;
   absl::StatusOr<Reply> Run(Context& context) const;
 };

@@ -270,7 +270,7 @@ absl::StatusOr<ShowRecord::Reply> ShowRecord::Run(Context& context) const {
   Reply reply{std::move(view)};
   if (to_correct && !context.vault().records().CheckMayShow(selected).ok()) reply.undecided = true;
   ASSIGN_OR_RETURN(const office::OfficePolicy policy, office::Offices(context.vault()).Policy());
-  reply.may_print = reply.may_change || policy.prints_anywhere;
+  reply.may_print = reply.may_change || office::MayHandOutAnywhere(context.vault().log().actor(), policy);
   ASSIGN_OR_RETURN(const office::Suspension suspension, office::SuspensionOf(context.vault(), selected));
   if (!suspension.causes.empty()) {
     ASSIGN_OR_RETURN(reply.causes, office::VisibleCauses(context.vault(), selected));

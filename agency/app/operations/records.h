@@ -120,7 +120,9 @@ struct FormCheck {
   // Why the record `against` is revoked or suspended, if that record is restricted (hidden from other offices). These
   // reasons are left out of `objections`, because the text of `objections` is logged.
   Omittable<std::vector<std::string>> grounds{};
-  SYMBOLON_FIELDS(attributes, refusals, warnings, objections, against, grounds);
+  // If this correction were an adoption, it would have to state these attributes too.
+  Omittable<std::vector<std::string_view>> leftovers{};
+  SYMBOLON_FIELDS(attributes, refusals, warnings, objections, against, grounds, leftovers);
 };
 // Converts a validation result to a FormCheck. Sets `against` only if the caller may read records.
 absl::StatusOr<FormCheck> DescribeCheck(Context& context, const office::CheckedRecord& checked);

@@ -58,7 +58,7 @@ office::PrinterOptions PrinterOfReport(const ReportWithCertificates& request) {
 }  // namespace
 
 absl::StatusOr<PublishRecords::Reply> PublishRecords::Run(Context& context) const {
-  office::PublishMutation mutation(records, keep_years);
+  office::PublishMutation mutation(records, keep_years, context.options().keyed_call);
   RETURN_IF_ERROR(context.Submit(mutation));
   return Reply{{}, std::move(mutation.outcomes())};
 }

@@ -11,6 +11,7 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "office/vault/staff/keyed_acts.h"
 #include "office/vault/staff/reply_store.h"
 
 namespace symbolon::app {
@@ -20,7 +21,6 @@ constexpr size_t kNonceBytes = crypto_secretbox_NONCEBYTES;
 constexpr size_t kSealBytes = kNonceBytes + crypto_secretbox_MACBYTES;
 
 // docs/reference/service.md states these limits.
-constexpr uint64_t kKeysLastMs = uint64_t{7} * 86400 * 1000;
 constexpr int kMostWaitingForKeys = 16;
 constexpr absl::Duration kWaitForKey = absl::Seconds(30);
 
@@ -126,7 +126,7 @@ absl::Status StoredReplies::Write(const std::vector<Job*>& jobs) {
   RETURN_IF_ERROR(store_->RemoveExpired(NowMs()));
   for (const Job* const job : jobs) {
     const Digest row = RowOfReply(job->salt, job->request);
-    RETURN_IF_ERROR(store_->Add(View(row), job->sealed.value(), NowMs() + kKeysLastMs));
+    RETURN_IF_ERROR(store_->Add(View(row), job->sealed.value(), NowMs() + office::kKeysLastMs));
   }
   return transaction.Commit();
 }
@@ -146,7 +146,7 @@ void StoredReplies::Serve(const Gatherer<Job>::Take& take) {
   for (Job* const job : to_read) job->status = has_key.ok() ? Read(*job) : has_key;
 }
 
-// A crash may come between the work and its note. So all that the office does can be repeated (office/registering/given_records.h).
+// A failure may come between an act and its reply. So the vault also stores the key with the act (KeyedActs).
 absl::StatusOr<std::optional<Bytes>> StoredReplies::Once(const Request& request,
                                                          absl::FunctionRef<absl::StatusOr<Bytes>()> work,
                                                          const Note& warn) {
@@ -164,9 +164,7 @@ absl::StatusOr<std::optional<Bytes>> StoredReplies::Once(const Request& request,
   if (job.sealed) {
     if (connections_ != nullptr) RETURN_IF_ERROR(CheckMayReplay(*connections_));
     if (std::optional<Bytes> reply = OpenReply(SecretOfReply(job.salt, request), *job.sealed)) return reply;
-    return WithReason(
-        absl::FailedPreconditionError("this idempotency key was that of another request: take a new one"),
-        "key_reused");
+    return office::KeyReused();
   }
   ASSIGN_OR_RETURN(Bytes reply, work());
   job.stores = true;

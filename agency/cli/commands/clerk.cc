@@ -31,10 +31,12 @@ void PrintRenewedClerk(const Console& console, const app::StaffName& clerk) {
   console.Good(clerk.name + " has a new passphrase. Earlier sessions and requests have ended");
 }
 
-std::string RuleText(std::string_view act, uint64_t above) {
-  return above == 0 ? fmt::format("{}: always needs a second clerk", act)
-                    : fmt::format("{}: needs a second clerk above {} {} in 24 hours", act, above,
-                                  above == 1 ? "record" : "records");
+std::string RuleText(const app::ApprovalRule& rule) {
+  const uint64_t above = rule.above.value_or(0);
+  const std::string text = above == 0 ? fmt::format("{}: always needs a second clerk", rule.act)
+                                      : fmt::format("{}: needs a second clerk above {} {} in 24 hours",
+                                                    rule.act, above, above == 1 ? "record" : "records");
+  return rule.exempt_unnamed ? text + "; callers without a named token are exempt" : text;
 }
 
 void PrintStaff(const Console& console, const app::ListStaff::Reply& staff) {
@@ -50,15 +52,13 @@ void PrintStaff(const Console& console, const app::ListStaff::Reply& staff) {
     if (one.by_provider) text += "; logs in by the provider";
     console.Line(one.removed ? text + "; removed" : text);
   }
-  for (const auto& [act, above] : staff.rules) console.Line(RuleText(act, *above));
+  for (const app::ApprovalRule& rule : staff.rules) console.Line(RuleText(rule));
 }
 
 void PrintApprovalRule(const Console& console, const app::ApprovalRule& rule) {
   if (!rule.above) return console.Good(rule.act + ": needs no approval");
-  console.Good(RuleText(rule.act, *rule.above));
-  console.Line(
-      "  OpenCRVS, watched folders and the tokens of --token-file need no approval. The log shows what they "
-      "do.");
+  console.Good(RuleText(rule));
+  console.Line("  OpenCRVS and watched folders need no approval. The log shows what they do.");
 }
 
 std::vector<std::string> RequestLines(const app::RequestView& request) {
@@ -152,6 +152,10 @@ void AddApprovals(CLI::App& clerk, Context& context) {
           ->capture_default_str()
           ->check(CLI::Range(0, 1'000'000'000));
   rule.command->add_flag("--off", rule.request.off, "Lift the rule")->excludes(above);
+  rule.command
+      ->add_flag("--exempt-unnamed", rule.request.exempt_unnamed,
+                 "Exempt the service's callers with a client certificate or a token of --token-file")
+      ->excludes("--off");
   AddOperation<app::ListRequests>(clerk, context, "requests", "Show the requests that wait for approval",
                                   PrintRequests);
   auto& approve = AddOperation<app::ApproveRequest>(clerk, context, "approve",

@@ -147,7 +147,8 @@ void AddOutgoingNotices(CLI::App& notices, Context& context) {
   release.command->add_flag("--requested", release.request.requested,
                             "The person or a parent has asked for it; births and marriages need this");
   release.command->add_option("--passport", release.request.passport,
-                              "Passport number of the deceased, which helps the partner to find the person");
+                              "Number of the deceased's passport or Convention travel document, which helps "
+                              "the partner to find the person");
 }
 
 }  // namespace

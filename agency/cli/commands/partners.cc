@@ -27,9 +27,12 @@ void PrintPartners(const Console& console, const app::ListPartners::Reply& reply
                                    countries = one["countries"];
     console.Line(fmt::format("{}  {}  {}; its card ends {}", text("name"), text("fingerprint"),
                              text("agreement"), text("card_until")));
+    if (one["protection_agency"] == true) console.Line("  is a protection agency");
+    const std::string whose = countries.empty()
+                                  ? "of protected people"
+                                  : fmt::format("by {} {}", text("by"), fmt::join(countries, ", "));
     if (!sends.empty())
-      console.Line(fmt::format("  is sent: {}, by {} {}, {}", fmt::join(sends, ", "), text("by"),
-                               fmt::join(countries, ", "),
+      console.Line(fmt::format("  is sent: {}, {}, {}", fmt::join(sends, ", "), whose,
                                text("url").empty() ? "as files" : "to " + text("url")));
     if (!receives.empty()) console.Line(fmt::format("  may send: {}", fmt::join(receives, ", ")));
   }
@@ -59,6 +62,9 @@ void AddPartnerOptions(CLI::App& command, app::AddPartner& request) {
                   "Whose events it is sent, such as VNM; \"all\" for an agency of your own state")
       ->delimiter(',')
       ->allow_extra_args(false);
+  command.add_flag(
+      "--protection-agency", terms.is_protection_agency,
+      "Declare that it protects refugees, as UNHCR does, so that it may be told of their deaths");
   const auto set_by = [&terms](const std::string& by) { terms.by_birth_country = by == "birth_country"; };
   command.add_option_function<std::string>("--by", set_by, "What --country is compared with")
       ->check(CLI::IsMember({"nationality", "birth_country"}))

@@ -261,7 +261,8 @@ void AddRecordChanges(CLI::App& records, Context& context) {
   };
   CLI::App* const correct = change("correct", "Replace a record with a corrected version", Act::kCorrect);
   correct->add_flag("--adoption", o->adoption,
-                    "Protect the former identity in the vault; the ledger shows an ordinary correction, but "
+                    "Hide the record from other offices, and protect the former identity; the ledger shows "
+                    "an ordinary correction, but "
                     "look-up tags suggest what has changed");
   correct
       ->add_flag(

@@ -52,11 +52,11 @@ void PrintImportedClerks(const Console& console, const app::ImportClerks::Reply&
                     fmt::join(reply.leavers, ", ")));
   if (!reply.moved.empty())
     console.Good(fmt::format("moved to another office: {}", fmt::join(reply.moved, ", ")));
-  if (!reply.added_again.empty())
-    console.Doubtful(
-        fmt::format("removed before, and now added again: {}. If they have left, delete their rows, and run "
-                    "`symbolon clerk remove NAME` again",
-                    fmt::join(reply.added_again, ", ")));
+  if (!reply.removed_before.empty())
+    console.Doubtful(fmt::format(
+        "left out, because they were removed before: {}. Delete their rows, or run `symbolon clerk "
+        "readmit NAME` and import again",
+        fmt::join(reply.removed_before, ", ")));
   if (!reply.file) return console.Good("nobody is new");
   console.Good(fmt::format("added: {}. Their passphrases are in {}: hand them out, and delete it",
                            reply.added, *reply.file));
@@ -68,7 +68,7 @@ void PrintToken(const Console& console, const app::AddToken::Reply& reply) {
 }
 
 void PrintReadmitted(const Console& console, const app::StaffName& clerk) {
-  console.Good(clerk.name + " can log in by the provider again");
+  console.Good(clerk.name + " can be imported again, or log in by the provider");
 }
 
 }  // namespace
@@ -128,7 +128,8 @@ void AddStateStaff(CLI::App& clerk, Context& context) {
   token.command->add_flag("--exempt", token.request.exempt, "The rules for approvals do not apply to it");
   token.command->add_option("NAME", token.request.name, "As the log shows it")->required();
   auto& readmit = AddOperation<app::ReadmitClerk>(
-      clerk, context, "readmit", "Let a removed clerk log in by the OpenID provider again", PrintReadmitted);
+      clerk, context, "readmit", "Let a removed clerk return, by an import or the OpenID provider",
+      PrintReadmitted);
   readmit.command->add_option("NAME", readmit.request.name, "As the log shows it")->required();
 }
 

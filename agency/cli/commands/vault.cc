@@ -18,6 +18,7 @@ namespace {
 struct VaultOptions : OperationCommand<app::FinishRestore> {
   std::string backup;
   std::string backup_passphrase_file;
+  bool remove_passphrase = false;
 };
 
 void PrintVaultBackup(const Console& console, const app::BackUpVault::Reply& reply) {
@@ -85,7 +86,6 @@ void PrintRestoredVault(const Console& console, const app::FinishRestore::Reply&
 absl::StatusOr<std::string> PlaceBackupFile(const Console& console, const VaultOptions& o) {
   const std::string& file = o.office.passphrase_file;
   std::string passphrase;
-  bool was_asked = false;
   const app::PlaceBackup place{
       o.request.database ? "" : o.backup,  // asking for both is refused like asking for neither
       [&] { return AskPassphrase(console, "backup", o.backup_passphrase_file, "--backup-passphrase-file"); },
@@ -94,22 +94,22 @@ absl::StatusOr<std::string> PlaceBackupFile(const Console& console, const VaultO
         return AskPassphrase(console, "clerk", o.office.clerk_passphrase_file, "--clerk-passphrase-file");
       },
       [&]() -> absl::StatusOr<std::string> {
-        was_asked = true;
         const bool is_typed = file.empty() && IsPersonThere(console);
         if (is_typed) console.Note("The vault had a passphrase. Type it, or a new one.");
         absl::StatusOr<std::string> given = NewPassphrase(console, "restored vault", file);
         if (given.ok()) passphrase = *given;
-        // A person can try again. A job goes on.
         if (given.ok() || is_typed) return given;
-        return WithReason(absl::FailedPreconditionError(given.status().message()), "passphrase_needed");
-      }};
+        return WithReason(
+            absl::FailedPreconditionError(
+                fmt::format("nothing was restored, because the vault had a passphrase: {}. To give it a key "
+                            "file instead, add --remove-passphrase",
+                            std::string(given.status().message()))),
+            "passphrase_needed");
+      },
+      o.remove_passphrase,
+      /*add_passphrase=*/!file.empty()};
   const OfficeOptions as_system_user{o.office.profile, file};
   RETURN_IF_ERROR(Session(console, as_system_user).Call(place).status());
-  if (!was_asked && !file.empty()) {
-    Remark(
-        "warning: the vault had no passphrase when it was backed up, and has none now. To set one, run "
-        "`symbolon records passphrase`");
-  }
   return passphrase;
 }
 
@@ -196,6 +196,10 @@ void AddVault(CLI::App& records, Context& context) {
   restore->add_flag("--yes", o->request.yes, "Do not ask before revoking");
   restore->add_option("--backup-passphrase-file", o->backup_passphrase_file,
                       "File whose first line is the backup's passphrase (default: asks)");
+  restore
+      ->add_flag("--remove-passphrase", o->remove_passphrase,
+                 "Give the restored vault a key file, although it had a passphrase")
+      ->excludes(database);
   AddOfficeOptions(*restore, o->office);
   restore->get_option("--passphrase-file")
       ->description(

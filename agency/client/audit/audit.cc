@@ -51,6 +51,21 @@ std::vector<SeenHead> HeadsAtHand(const ledger::Trust& trust, const std::string&
   return heads;
 }
 
+// Only the head is signed. A reader of the report goes by its other fields, so an edited one must not seem confirmed.
+absl::Status CheckReportStatesHead(const std::string& file, const ledger::Head& head) {
+  ASSIGN_OR_RETURN(const Bytes bytes, files::ReadWholeFile(file, kMaxHeadFile));
+  const Json report = ParseJson(bytes);
+  if (!report.is_object() || report.value("ok", Json()) == false) return absl::OkStatus();
+  const Json proved = {
+      {"entries", head.size}, {"root", ToHex(head.ledger_root)}, {"status_root", ToHex(head.status_root)}};
+  for (const auto& [field, value] : proved.items()) {
+    if (report.value(field, value) != value)
+      return absl::DataLossError(
+          fmt::format("{}: was edited: its field `{}` is not what the voters have signed", file, field));
+  }
+  return absl::OkStatus();
+}
+
 // Also the heads that `trust` refuses, because they may be those of a fork's other side.
 LaterEntries AddHeadsOfNodes(const ClientProfile& profile, const ledger::Trust& trust,
                              std::vector<SeenHead>& heads) {
@@ -102,6 +117,7 @@ absl::StatusOr<std::unique_ptr<Replay>> StartReplay(const Observer& observer, Re
   if (!plan.since_name.empty()) {
     ASSIGN_OR_RETURN(plan.since, HeadIn(plan.since_name));
     ASSIGN_OR_RETURN(const ledger::SignedHead since, ReadHead(plan.since, trust, plan.since_name));
+    RETURN_IF_ERROR(CheckReportStatesHead(plan.since_name, since.head));
     out.earlier = since.head;
     out.earlier_time_ms = trust.VerifyHead(since)->time_ms;
   }

@@ -262,9 +262,6 @@ absl::Status Admitter::AddHeldRows(const identity::Record& record, ByteView numb
       if (is_refused || one.values_mark == 0) facts.dismissed.push_back(one);
       facts.is_refused |= is_refused;
     }
-    facts.is_in_open_case |=
-        (found.before || found.returning) && one.state == Case::kOpen &&
-        MarkOfValues(one.row->record) == MarkOfValues(found.unmerged ? *found.unmerged : record);
     if (found.before || (is_correction && one.state == Case::kDismissed)) continue;
     facts.was_restricted |= one.row->is_restricted;
     // The suspension of a held correction has reached its record, where a clerk may have lifted it.

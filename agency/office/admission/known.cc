@@ -8,6 +8,7 @@
 #include "office/admission/former_numbers.h"
 #include "office/model/listing.h"
 #include "office/rules/holder.h"
+#include "office/vault/audit/logged_acts.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/records/filings.h"
 #include "office/vault/records/number_shape.h"
@@ -277,6 +278,33 @@ absl::StatusOr<Comparison> CompareByNumbers(Vault& vault, identity::Record& reco
   return found;
 }
 
+// A person whose status has ceased may flee again, and keeps their number. Only the date tells the two statuses apart.
+absl::Status CompareRecognitions(Vault& vault, const identity::Record& record, Comparison& found) {
+  const std::optional<HeldRecord>& held = found.returning ? found.returning->held : found.before;
+  if (record.type->name != "protection_status" || !held || !found.newest) return absl::OkStatus();
+  const auto order = record.Get("granted_date") <=> held->record.Get("granted_date");
+  const bool is_later = order > 0 && found.known == Known::kEnded;
+  if (!is_later && !(order < 0 && found.known == Known::kChanged)) return absl::OkStatus();
+  LoggedActs log(vault, Act::kRevoke);
+  ASSIGN_OR_RETURN(const auto revocations,
+                   is_later ? log.AboutVersion(*found.newest) : log.About(*found.newest));
+  const NamedPerson named = SubjectsOf(record)[0], holder = SubjectsOf(held->record)[0];
+  if (revocations.empty() || revocations[0].ground != "cessation" || StatesOtherName(named, holder))
+    return absl::OkStatus();
+  ASSIGN_OR_RETURN(StoredVersion former, ReadStored(vault, *found.newest));
+  found = Comparison();
+  if (!is_later) {
+    found.known = Known::kEnded;  // The row is that of the status which has ceased.
+    return absl::OkStatus();
+  }
+  // What clerks have corrected in the former status, such as its expiry, does not hold for the new one.
+  former.held->by_hand.reset();
+  former.held->behind.clear();
+  former.held->changes.clear();
+  found.returning = std::make_shared<const StoredVersion>(std::move(former));
+  return absl::OkStatus();
+}
+
 absl::StatusOr<Comparison> CompareWithVersions(Vault& vault, identity::Record& record, ByteView number) {
   ASSIGN_OR_RETURN(Comparison found, CompareByNumbers(vault, record, number));
   ASSIGN_OR_RETURN(const Access access,
@@ -294,6 +322,7 @@ absl::StatusOr<Comparison> CompareWithVersions(Vault& vault, identity::Record& r
     if (found.known == Known::kEnded) other.ended_with_number = found.newest;
     return other;
   }
+  RETURN_IF_ERROR(CompareRecognitions(vault, record, found));
   if (found.known != Known::kNew) return found;
   ASSIGN_OR_RETURN(const std::vector<RowHold> holds, RecoveryNotes(vault).Holds());
   for (const RowHold& hold : holds) {

@@ -66,9 +66,9 @@ absl::StatusOr<bool> IsOnlyEndedBy(Vault& vault, uint64_t publication, const Sto
   return last != history.rend() && last->publication == publication;
 }
 
-// The office's own error and the holder's wish say nothing against the person.
+// The office's own error, the holder's wish and the end of a status say nothing against the person.
 bool IsHarmlessGround(std::string_view ground) {
-  return ground == "error" || ground == "holder_request";
+  return ground == "error" || ground == "holder_request" || ground == "cessation";
 }
 
 // A new record would lack the old one's restriction or dissolution.

@@ -20,11 +20,13 @@
 #include "office/rules/recovery.h"
 #include "office/rules/suspension.h"
 #include "office/vault/approvals/approvals.h"
+#include "office/vault/approvals/outdated_requests.h"
 #include "office/vault/audit/logged_acts.h"
 #include "office/vault/cases/cases.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/records/retention.h"
 #include "office/vault/sources/survivors.h"
+#include "office/vault/staff/keyed_acts.h"
 
 namespace symbolon::office {
 namespace {
@@ -226,6 +228,26 @@ void WarnOfLostValues(Registrar& registrar, const HeldRecord& duplicate, const i
                   fmt::join(names, ", ")));
 }
 
+void AddKey(KeyedAct keyed, Decided& decided) {
+  const Act act = decided.intent.act;
+  keyed.is_new = (act != Act::kSuspend && act != Act::kReinstate) || !decided.outcome.changed_causes.empty();
+  (decided.plan.to_attest.empty() ? decided.plan.keyed : decided.plan.to_attest[0].keyed) = keyed;
+}
+
+// An interrupted `status set` has reached the ledger but not the vault, and its repetition lifts nothing.
+absl::Status CheckMaySetValid(Registrar& registrar, Vault& vault,
+                              const std::vector<ledger::StatusChange>& changes) {
+  std::vector<uint64_t> numbers;
+  for (const ledger::StatusChange& change : changes) {
+    if (change.status == ledger::Status::kValid) numbers.push_back(change.attestation_number);
+  }
+  if (numbers.empty()) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const auto now,
+                   registrar.client().GetStatus(numbers, {api::Freshness::Mode::kLinearizable, 0}, nullptr));
+  const bool lifts = std::ranges::count(now, api::AttestationStatus::kSuspended) > 0;
+  return lifts ? CheckMayLift(registrar, vault) : absl::OkStatus();
+}
+
 }  // namespace
 
 absl::StatusOr<CorrectionPreview> PreviewCorrection(Vault& vault, const RecordChange& change) {
@@ -262,6 +284,12 @@ std::vector<RecordProblem> WarningsOfChange(const ChangeOutcome& outcome) {
 
 absl::StatusOr<Decided> RecordMutation::Prepare(Registrar& registrar, Vault& vault) {
   if (!change_.ground) change_.ground = vault.log().why().ground;
+  for (RecordId& id : change_.ids) {
+    if (change_.revision) RETURN_IF_ERROR(vault.records().CheckMayChange(id));
+    if (!change_.revision || change_.act != Act::kSuspend) continue;
+    ASSIGN_OR_RETURN(id, vault.records().NewestVersionOf(id));
+  }
+  RETURN_IF_ERROR(CheckRevision(vault, change_.act, change_.ids, change_.revision));
   ASSIGN_OR_RETURN(ChangeState state, ReadChangeState(vault, change_));
   for (StoredVersion& one : state.named) {
     if (!one.held || change_.act == Act::kReinstate) continue;
@@ -286,7 +314,14 @@ absl::StatusOr<Decided> RecordMutation::Prepare(Registrar& registrar, Vault& vau
                      WarningsOfOtherVisas(vault, change_.ids, *change_.ground));
   }
   outcome_ = decided.outcome;
+  if (change_.call) AddKey(KeyedActs(vault).Of(*change_.call, 0, change_.ids[0]), decided);
   return decided;
+}
+
+absl::Status RecordMutation::BindToRevision(Vault& vault) {
+  ASSIGN_OR_RETURN(const Revision now, RevisionOf(vault, change_.ids));
+  change_.revision = now.changed;
+  return absl::OkStatus();
 }
 
 absl::Status RecordMutation::Finish(Vault& vault, absl::Status applied) {
@@ -308,6 +343,7 @@ absl::StatusOr<ChangeOutcome> ChangeRecords(Registrar& registrar, Vault& vault, 
                                             const AskAboutChange& ask) {
   RecordMutation mutation(change);
   ASSIGN_OR_RETURN(Decided decided, mutation.Prepare(registrar, vault));
+  if (ask) RETURN_IF_ERROR(mutation.BindToRevision(vault));
   const uint64_t turn = registrar.turns();
   if (ask)
     RETURN_IF_ERROR(ask(decided.outcome, mutation.attests() ? &decided.plan.to_attest[0].record : nullptr));
@@ -323,6 +359,7 @@ absl::StatusOr<ChangeOutcome> ChangeRecords(Registrar& registrar, Vault& vault, 
 absl::StatusOr<api::Submitted> SetStatus(Registrar& registrar, Vault& vault,
                                          const std::vector<ledger::StatusChange>& changes) {
   RETURN_IF_ERROR(Executor(registrar).FinishPending().status());
+  RETURN_IF_ERROR(CheckMaySetValid(registrar, vault, changes));
   std::vector<StoredVersion> own;
   Inheritance inherited;
   for (const ledger::StatusChange& change : changes) {
@@ -346,6 +383,7 @@ absl::StatusOr<api::Submitted> SetStatus(Registrar& registrar, Vault& vault,
 
 absl::StatusOr<ChangeOutcome> RevokeAsDuplicates(Registrar& registrar, Vault& vault,
                                                  const std::vector<RecordId>& ids, AttestationNumber survivor,
+                                                 std::optional<uint64_t> revision,
                                                  const AskAboutChange& ask) {
   ASSIGN_OR_RETURN(const std::optional<RecordId> own, vault.records().ByAttestation(survivor));
   ASSIGN_OR_RETURN(const Access access, own ? vault.records().AccessTo(*own) : Access::kRead);
@@ -379,7 +417,9 @@ absl::StatusOr<ChangeOutcome> RevokeAsDuplicates(Registrar& registrar, Vault& va
       changes.push_back({outcome.attestations.back().value(), ledger::Status::kRevoked, survivor.value()});
     }
   }
+  ASSIGN_OR_RETURN(const Revision shown, RevisionOf(vault, ids));
   RETURN_IF_ERROR(ask(outcome, nullptr));
+  RETURN_IF_ERROR(CheckRevision(vault, Act::kRevoke, ids, revision.value_or(shown.changed)));
   // By this ground, the duplicate never holds its survivor back.
   Author author = vault.log().author();
   if (author.why.ground.empty()) author.why.ground = "duplicate";
@@ -419,8 +459,8 @@ absl::StatusOr<ChangeOutcome> ApproveChange(Registrar& registrar, Vault& vault, 
   return ChangeRecords(registrar, vault, change, approve);
 }
 
-absl::Status RestrictRecord(Vault& vault, RecordId id, bool is_restricted) {
-  return Executor::ApplyLocal(vault, RestrictionPlan{id, is_restricted});
+absl::Status RestrictRecord(Vault& vault, RecordId id, bool is_restricted, std::optional<KeyedAct> keyed) {
+  return Executor::ApplyLocal(vault, RestrictionPlan{id, is_restricted, keyed});
 }
 
 absl::Status ReleaseHeldRows(Registrar& registrar, const RowHold& hold) {

@@ -21,7 +21,7 @@ namespace symbolon::office {
 
 // Asks the user to confirm a change that has passed all checks except a second clerk's approval. `next` is the new
 // version, or null. `outcome.successor` is not set yet. If the callback releases the signing lock
-// (Registrar::WithoutKey), the change is planned again.
+// (Registrar::WithoutKey), the change is planned again, and fails if its records have changed meanwhile.
 using AskAboutChange =
     std::function<absl::Status(const ChangeOutcome& outcome, const identity::Record* next)>;
 
@@ -48,6 +48,8 @@ class RecordMutation : public Mutation {
   bool attests() const override { return change_.act == Act::kCorrect || change_.act == Act::kReissue; }
   absl::StatusOr<Decided> Prepare(Registrar& registrar, Vault& vault) override;
   absl::Status Finish(Vault& vault, absl::Status applied) override;
+  // Makes later calls of Prepare fail if the records change from now on.
+  absl::Status BindToRevision(Vault& vault);
   const ChangeOutcome& outcome() const { return outcome_; }
 
  protected:
@@ -63,10 +65,10 @@ absl::StatusOr<ChangeOutcome> ApproveChange(Registrar& registrar, Vault& vault, 
 
 // Revokes the duplicates `ids`, and names `survivor`, the attestation of the record that stays, as their successor. If
 // the survivor belongs to another office, only the ledger validates it. A survivor in this vault inherits the
-// duplicates' restriction and the causes of their suspensions.
+// duplicates' restriction and the causes of their suspensions. `revision` is as in RecordChange.
 absl::StatusOr<ChangeOutcome> RevokeAsDuplicates(Registrar& registrar, Vault& vault,
                                                  const std::vector<RecordId>& ids, AttestationNumber survivor,
-                                                 const AskAboutChange& ask);
+                                                 std::optional<uint64_t> revision, const AskAboutChange& ask);
 
 // Sends the status changes to the ledger in one transaction, whether or not the vault has the records. The ledger
 // accepts all changes or none. Repeating the call after a crash updates the vault from the ledger, even if the ledger
@@ -75,7 +77,8 @@ absl::StatusOr<api::Submitted> SetStatus(Registrar& registrar, Vault& vault,
                                          const std::vector<ledger::StatusChange>& changes);
 
 // Hides a record from all other offices, or shows it again. It needs neither the network nor the batch key.
-absl::Status RestrictRecord(Vault& vault, RecordId id, bool is_restricted);
+absl::Status RestrictRecord(Vault& vault, RecordId id, bool is_restricted,
+                            std::optional<KeyedAct> keyed = {});
 
 // Allows publishing the rows that are held back because a batch is missing from the vault. It needs the same approval
 // as a reinstatement.

@@ -103,8 +103,9 @@ std::string WhenSigned(const Lost& lost) {
                      lost.batches.size() == 1 ? "batch" : "batches", fmt::join(times, ", "));
 }
 
-absl::Status CheckNothingLost(Registrar& registrar, const Vault& vault) {
-  ASSIGN_OR_RETURN(const Lost lost, Executor(registrar).FindLost());
+namespace {
+
+absl::Status ErrorIfLost(const Lost& lost, const Vault& vault) {
   if (lost.empty()) return absl::OkStatus();
   if (vault.is_on_server() && !lost.batches.empty())
     return VaultBehind("it lacks attestations " + WhenSigned(lost));
@@ -121,6 +122,24 @@ absl::Status CheckNothingLost(Registrar& registrar, const Vault& vault) {
       "everything, and asks before it revokes what the vault lacks",
       WhatIsLost(lost) + repeat, kSecondOffice, vault.file()));
   return WithReason(stopped, kLostAttestations);
+}
+
+}  // namespace
+
+absl::Status CheckNothingLost(Registrar& registrar, const Vault& vault) {
+  ASSIGN_OR_RETURN(const Lost lost, Executor(registrar).FindLost());
+  return ErrorIfLost(lost, vault);
+}
+
+// A restore gives each suspended record a cause of its own, so its vault may lift before it revokes what it lacks.
+absl::Status CheckMayLift(Registrar& registrar, Vault& vault) {
+  // A node that lags would hide the newest suspension.
+  RETURN_IF_ERROR(
+      registrar.client().GetStatus({0}, {api::Freshness::Mode::kLinearizable, 0}, nullptr).status());
+  ASSIGN_OR_RETURN(const Lost lost, Executor(registrar).FindLost());
+  ASSIGN_OR_RETURN(const bool is_recovering,
+                   lost.empty() ? false : RecoveryNotes(vault).HasLostBatchToRevoke());
+  return is_recovering && lost.changes.empty() ? absl::OkStatus() : ErrorIfLost(lost, vault);
 }
 
 absl::StatusOr<Begun> BeginPublishing(Registrar& registrar, Vault& vault, const AskAboutLost& revoke_lost) {
@@ -152,7 +171,10 @@ absl::StatusOr<Begun> BeginPublishing(Registrar& registrar, Vault& vault, const 
 absl::Status BeginChange(Registrar& registrar, Vault& vault, Act act) {
   const bool attests = act == Act::kCorrect || act == Act::kReissue;
   if (attests) return BeginPublishing(registrar, vault).status();
-  if (!EndsValidity(act)) return FinishEarlierChanges(registrar);
+  if (!EndsValidity(act)) {
+    RETURN_IF_ERROR(FinishEarlierChanges(registrar));
+    return act == Act::kReinstate ? CheckMayLift(registrar, vault) : absl::OkStatus();
+  }
   absl::Status finished = CheckOutboxCanBeSent(registrar, vault);
   const bool has_tried = !IsAway(finished);
   if (has_tried) finished = FinishEarlierChanges(registrar);

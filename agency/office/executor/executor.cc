@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "client/nodes/successors.h"
@@ -14,6 +15,7 @@
 #include "office/executor/round.h"
 #include "office/vault/approvals/approval_use.h"
 #include "office/vault/approvals/approvals.h"
+#include "office/vault/approvals/outdated_requests.h"
 #include "office/vault/cases/run_memories.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/log/office_log.h"
@@ -22,6 +24,7 @@
 #include "office/vault/records/read_ahead.h"
 #include "office/vault/sources/publications.h"
 #include "office/vault/sources/row_sources.h"
+#include "office/vault/staff/keyed_acts.h"
 #include "office/vault/staff/staff.h"
 #include "office/vault/writing/ended_records.h"
 #include "office/vault/writing/record_writer.h"
@@ -89,9 +92,13 @@ absl::Status StoreLocal(Vault&, RecordWriter& writer, const RetentionPlan& plan)
 }
 
 absl::Status StoreLocal(Vault& vault, RecordWriter& writer, const RestrictionPlan& plan) {
-  if (plan.is_restricted) return writer.Restrict(plan.id, true);
-  RETURN_IF_ERROR(Approvals(vault, NowMs()).Permit(Intent::Of(Act::kUnrestrict, {plan.id})));
-  return StoreApproved(vault, vault.log().author().request, [&] { return writer.Restrict(plan.id, false); });
+  if (!plan.is_restricted)
+    RETURN_IF_ERROR(Approvals(vault, NowMs()).Permit(Intent::Of(Act::kUnrestrict, {plan.id})));
+  ASSIGN_OR_RETURN(Transaction transaction, vault.Begin());
+  if (!plan.is_restricted) RETURN_IF_ERROR(UseUpApproval(vault, vault.log().author().request));
+  if (plan.keyed) RETURN_IF_ERROR(KeyedActs(vault).Add({&*plan.keyed, 1}));
+  RETURN_IF_ERROR(writer.Restrict(plan.id, plan.is_restricted));
+  return transaction.Commit();
 }
 
 absl::Status StoreLocal(Vault&, RecordWriter& writer, const LastRowPlan& plan) {
@@ -100,6 +107,10 @@ absl::Status StoreLocal(Vault&, RecordWriter& writer, const LastRowPlan& plan) {
 
 absl::Status StoreLocal(Vault&, RecordWriter& writer, const RegisterRevocationPlan& plan) {
   return writer.SetStandingInRegister(*plan.type, plan.number, InRegister::kRevoked);
+}
+
+std::optional<KeyedAct> KeyOf(const ChangePlan& plan) {
+  return plan.to_attest.empty() ? plan.keyed : plan.to_attest[0].keyed;
 }
 
 }  // namespace
@@ -112,7 +123,10 @@ absl::StatusOr<Applied> Executor::ApplyPlan(const Intent& intent, Plan plan, boo
   Round round(*this);
   round.Add(intent, std::move(plan), absl::OkStatus(), completes);
   const std::vector<Round::Entry> entries = std::move(round).Send();
-  RETURN_IF_ERROR(entries[0].status);
+  const absl::Status& status = entries[0].status;
+  // The later steps are not stored.
+  if (!completes && ReasonOf(status) == kUnsent) return absl::Status(status.code(), status.message());
+  RETURN_IF_ERROR(status);
   return entries[0].applied;
 }
 
@@ -162,7 +176,8 @@ std::vector<Mutation*> Executor::ApplyRound(std::span<Mutation* const> mutations
     if (decided.ok() ? !claims.Claim(vault_, *decided) : !claims.ids.empty()) {
       later.push_back(mutation);
     } else if (decided.ok()) {
-      round.Add(decided->intent, std::move(decided->plan), Approvals(vault_, NowMs()).Permit(decided->intent),
+      const absl::Status permitted = Approvals(vault_, NowMs()).Permit(decided->intent, KeyOf(decided->plan));
+      round.Add(decided->intent, std::move(decided->plan), permitted,
                 /*completes=*/true);
       taken.push_back(mutation);
     }
@@ -235,6 +250,17 @@ absl::StatusOr<bool> Executor::SuspendCopies() {
     return newest.first_successor && newest.status == ledger::Status::kValid;
   };
   return SuspendCopiesOfEnded(vault_, vault_.writer(WritePermit()), has_successor);
+}
+
+absl::Status CheckRevision(Vault& vault, Act act, const std::vector<RecordId>& ids,
+                           std::optional<uint64_t> seen) {
+  if (!seen) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const Revision now, RevisionOf(vault, ids));
+  // A restore may have taken away the act that the caller has seen.
+  if (!now.Outdates(act, *seen) && *seen <= now.changed) return absl::OkStatus();
+  return WithReason(absl::FailedPreconditionError("nothing was changed, because the record has changed since "
+                                                  "you have read it. Read it again, and then decide"),
+                    kRecordChanged);
 }
 
 absl::Status ApplyAlone(Registrar& registrar, Vault& vault, Mutation& mutation) {

@@ -97,6 +97,13 @@ class Executor {
   Vault& vault_;
 };
 
+inline constexpr char kRecordChanged[] = "record_changed";
+
+// Fails with kRecordChanged if a decision for `act` was made at the revision `seen` of these records, and no longer
+// applies (vault/log/revisions.h). Call it while the registrar has the turn.
+absl::Status CheckRevision(Vault& vault, Act act, const std::vector<RecordId>& ids,
+                           std::optional<uint64_t> seen);
+
 // Carries out one mutation for the vault's present author, and returns its status.
 absl::Status ApplyAlone(Registrar& registrar, Vault& vault, Mutation& mutation);
 

@@ -311,7 +311,8 @@ absl::StatusOr<PublishedBatch> Registrar::AttestReady(std::vector<ReadyRecord> r
   batch.to_suspend = to_suspend;
   batch.requests = std::move(requests);
   RETURN_IF_ERROR(writer_->Add(batch));
-  ASSIGN_OR_RETURN(const PublishedBatch published, SendAndConfirm(batch));
+  const absl::StatusOr<PublishedBatch> published = SendAndConfirm(batch);
+  RETURN_IF_ERROR(WithReasonUnsent(published.status()));
   // The callers of a server read their new versions next. A table has no ReadScope, so this costs it nothing.
   for (size_t i = 0; i < batch.records.size(); ++i) ReadAhead(vault_).Version(batch.first + i);
   return published;

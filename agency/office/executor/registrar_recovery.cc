@@ -18,6 +18,7 @@
 #include "office/vault/audit/logged_acts.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/offices/offices.h"
+#include "office/vault/records/causes.h"
 #include "office/vault/records/recovery_notes.h"
 #include "office/vault/recovery/fallback.h"
 #include "office/vault/recovery/fraud_marks.h"
@@ -77,6 +78,12 @@ uint64_t LastUnlinkedSuspended(const std::vector<LostBatch>& batches,
       last = std::max(last, after[-1].entry_index);
   }
   return last;
+}
+
+// That cause already stands for whatever the vault may have lost.
+absl::StatusOr<bool> LacksCauseOfRestore(Vault& vault, RecordId id) {
+  ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault, id));
+  return !HasCause(suspension.causes, Cause::kRestore);
 }
 
 }  // namespace
@@ -191,6 +198,10 @@ absl::Status Registrar::ReadLost(uint64_t first_entry, Lost& lost) {
       RETURN_IF_ERROR(writer_->SetSuspended(*version.attestation, true));
   }
   ASSIGN_OR_RETURN(const auto versions, RecoveryNotes(vault_).ChangedBy(newest));
+  std::set<AttestationNumber> lifted_elsewhere;
+  for (const LostChange& change : lost.latest) {
+    if (change.status == ledger::Status::kValid) lifted_elsewhere.insert(change.attestation);
+  }
   std::set<std::pair<const MergedVault*, uint64_t>> due_lists;
   for (const auto& [attestation, found] : versions) {
     const auto& [version, suspended] = found;
@@ -215,7 +226,11 @@ absl::Status Registrar::ReadLost(uint64_t first_entry, Lost& lost) {
     }
     if (version.standing != Standing::kValid || version.erased || version.undecided == change.status)
       continue;
-    if (change.status == (suspended ? ledger::Status::kSuspended : ledger::Status::kValid)) continue;
+    const bool agrees = change.status == (suspended ? ledger::Status::kSuspended : ledger::Status::kValid);
+    ASSIGN_OR_RETURN(change.is_suspended_anew, agrees && suspended && lifted_elsewhere.contains(attestation)
+                                                   ? LacksCauseOfRestore(vault_, version.id)
+                                                   : false);
+    if (agrees && !change.is_suspended_anew) continue;
     change.id = version.id;
     lost.changes.push_back(change);
   }
@@ -224,8 +239,12 @@ absl::Status Registrar::ReadLost(uint64_t first_entry, Lost& lost) {
 
 absl::Status Registrar::RevokeLost(const Lost& lost) {
   // First, because afterwards the ledger calls them all revoked.
-  for (const LostChange& change : lost.changes)
+  for (const LostChange& change : lost.changes) {
     RETURN_IF_ERROR(NoteChangeByOthers(change.id, change.attestation, change.status));
+    const OfficeLog::As as_ledger = AsLedger(vault_.log());
+    if (change.is_suspended_anew)
+      RETURN_IF_ERROR(writer_->ChangeCauses(Act::kSuspend, {{change.id, {Cause{Cause::kRestore}}}}));
+  }
   for (const LostBatch& batch : lost.batches)
     RETURN_IF_ERROR(writer_->AddHold({batch.entry_index, batch.record_type, batch.time_ms, batch.not_valid}));
   for (const LostBatch& batch : lost.batches) {

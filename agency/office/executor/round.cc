@@ -21,6 +21,7 @@
 #include "office/vault/records/filings.h"
 #include "office/vault/recovery/fallback.h"
 #include "office/vault/recovery/fraud_marks.h"
+#include "office/vault/staff/keyed_acts.h"
 #include "office/vault/writing/ended_records.h"
 #include "office/vault/writing/record_writer.h"
 
@@ -183,7 +184,9 @@ absl::Status Executor::Round::StoreStatuses(StatusDecisions& statuses) {
 
 absl::Status Executor::Round::StoreAllButVersions(ChangePlan& plan) {
   // The binding stops compiling when the plan gets another part, so none can be overlooked here.
-  auto& [statuses, to_erase, rows_to_end, format0, to_attest, ready, keep_until_ms, initial_status] = plan;
+  auto& [statuses, to_erase, rows_to_end, format0, to_attest, ready, keep_until_ms, initial_status, keyed] =
+      plan;
+  if (keyed) RETURN_IF_ERROR(KeyedActs(vault_).Add({&*keyed, 1}));
   RETURN_IF_ERROR(StoreStatuses(statuses));
   Fallback(vault_).NoteTraces(to_erase).IgnoreError();
   if (vault_.log().why().ground == "fraud") RETURN_IF_ERROR(OpenCasesForFraud(vault_, to_erase));
@@ -198,9 +201,16 @@ absl::Status Executor::Round::StoreAllButVersions(ChangePlan& plan) {
 absl::Status Executor::Round::Store(const Intent& intent, ChangePlan& plan) {
   Entry& entry = entries_.back();
   std::vector<ReadyRecord>& ready = plan.ready;
-  const bool attests = !plan.to_attest.empty() || !ready.empty();
+  entry.attests = !plan.to_attest.empty() || !ready.empty();
+  std::optional<Transaction> with_key;
+  if (plan.keyed) {
+    ASSIGN_OR_RETURN(Transaction begun, vault_.Begin());
+    with_key.emplace(std::move(begun));
+  }
   RETURN_IF_ERROR(
-      StoreApproved(vault_, attests ? 0 : entry.request, [&] { return StoreAllButVersions(plan); }));
+      StoreApproved(vault_, entry.attests ? 0 : entry.request, [&] { return StoreAllButVersions(plan); }));
+  if (with_key) RETURN_IF_ERROR(with_key->Commit());
+  entry.keyed = plan.keyed;
   must_flush_ = true;
   ends_validity_ |= EndsValidity(intent.act);
   entry.revoked = std::move(plan.statuses.to_revoke);
@@ -290,7 +300,7 @@ absl::StatusOr<PublishedBatch> Executor::Round::Attest(Batch& batch, InitialStat
   ASSIGN_OR_RETURN(
       const PublishedBatch published,
       registrar_.AttestReady(std::move(batch.records), batch.keep_until_ms, cause, batch.requests));
-  RETURN_IF_ERROR(AsUnsent(registrar_.FlushOutbox(), "a change of status"));
+  RETURN_IF_ERROR(WithReasonUnsent(AsUnsent(registrar_.FlushOutbox(), "a change of status")));
   return published;
 }
 
@@ -317,9 +327,13 @@ std::vector<Executor::Round::Entry> Executor::Round::Send() && {
     for (Entry& entry : entries_) {
       const OfficeLog::As as(vault_.log(), *entry.author);
       // The network does not let this office in, and may never do so again: nothing was revoked.
-      if (absl::IsPermissionDenied(flushed))
+      if (absl::IsPermissionDenied(flushed) && !entry.revoked.empty()) {
+        if (entry.keyed) entry.status.Update(KeyedActs(vault_).Remove(*entry.keyed));
         entry.status.Update(writer_.SetStanding(entry.revoked, Standing::kValid));
-      entry.status.Update(AsUnsent(flushed, "a change of status"));
+      }
+      // New versions are stored only after this.
+      entry.status.Update(entry.attests ? flushed
+                                        : WithReasonUnsent(AsUnsent(flushed, "a change of status")));
     }
     return std::move(entries_);
   }

@@ -29,6 +29,8 @@ class Executor::Round {
     // The records that the plan has marked as revoked in the vault. This is rolled back if the network denies the
     // office access.
     std::vector<RecordId> revoked{};
+    bool attests = false;
+    std::optional<KeyedAct> keyed{};
     uint64_t request = 0;  // Storing the plan uses up this approved request.
   };
 

@@ -100,9 +100,11 @@ struct Actor {
   std::string stamp{};
   // The office that owns the actor's new records. This office and the offices below it are the actor's jurisdiction.
   OfficeId office{};
-  bool is_exempt = false;      // The actor is a service that needs no approvals.
-  bool is_visiting = false;    // The actor works for `office`, but belongs to an office above it.
-  bool is_supervisor = false;  // The clerk also manages the staff of the jurisdiction.
+  bool is_exempt = false;         // The actor is a service that needs no approvals.
+  bool is_visiting = false;       // The actor works for `office`, but belongs to an office above it.
+  bool is_unnamed_token = false;  // The connector is a caller of the service without a named token.
+  bool prints_anywhere = false;   // The token may hand out other offices' records, if clerks may.
+  bool is_supervisor = false;     // The clerk also manages the staff of the jurisdiction.
 
   bool operator==(const Actor&) const = default;
 };
@@ -114,8 +116,9 @@ std::optional<Actor> PersonWithRole(std::string_view role, std::string name, Off
 
 inline constexpr size_t kMaxReasonBytes = 2000;
 inline constexpr char kGroundDeath[] = "death";
-inline constexpr std::array<std::string_view, 8> kGrounds = {
-    "error", "duplicate", "fraud", "lost", "court_order", "holder_request", "retention", kGroundDeath};
+inline constexpr std::array<std::string_view, 9> kGrounds = {"error",     "duplicate",   "fraud",
+                                                             "lost",      "court_order", "holder_request",
+                                                             "retention", kGroundDeath,  "cessation"};
 
 struct Why {
   std::string ground{};  // the category, from kGrounds or empty; stays in the log permanently

@@ -21,7 +21,7 @@ std::string_view LapseInWords(std::string_view why) {
       {"too_old", "it was not carried out within seven days"},
       {"causes_changed", "the causes of its record's suspension have changed"},
       {"record_ended", "its record was revoked, replaced or erased"},
-      {"values_changed", "a value that it would set has been changed since it was made"},
+      {"values_changed", "its record was corrected"},
       {"record_changed", "its record has changed"},
       {"case_closed", "its case was closed"},
       {"record_restricted", "its record was restricted"},

@@ -22,6 +22,7 @@ namespace symbolon::office {
 // - duplicate_ended: The record was kept in place of a duplicate, whose status a table has changed.
 // - visa_may_have_ended: A revoked or suspended row may be about this visa, or about another with its number.
 // - past_limit: Rows of a source's tables are held, because a table was past its limit (office/model/run_memory.h).
+// - adoption_leftovers: An adoption by an earlier release may have left former values (office/rules/adoption.h).
 // - doubt: A doubt about one column holds rows of a source (tables/doubts.h).
 // - replaced_documents: A source has published renewals of documents that are still valid.
 // - returned_row: A suspending row has left its list and returned, and has suspended what a clerk had reinstated.

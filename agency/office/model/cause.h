@@ -34,10 +34,11 @@ struct Cause {
     kHolderRequest,
     kRetention,
     kDeath,
+    kCessation,
   };
-  static constexpr std::array<std::string_view, kDeath + 1> kNames = {
+  static constexpr std::array<std::string_view, kCessation + 1> kNames = {
       "unknown", "restore", "table",       "opencrvs",       "no_ground", "error", "duplicate",
-      "fraud",   "lost",    "court_order", "holder_request", "retention", "death"};
+      "fraud",   "lost",    "court_order", "holder_request", "retention", "death", "cessation"};
 
   Kind kind = kUnknown;
   uint64_t notice = 0;  // the notice that reported the death; 0 for all other causes

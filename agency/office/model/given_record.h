@@ -40,6 +40,7 @@ struct RecordOutcome {
   bool is_new = false;                       // This call has changed the ledger.
   std::vector<RecordProblem> refusals = {};  // If this is not empty, the record was not published.
   std::vector<RecordProblem> warnings = {};
+  bool is_repeated = false;  // An earlier call with the same idempotency key has had this outcome.
 };
 
 // Describes one published record to a civil registry's software. Only the certificate (`code` and `pdf`) has personal
@@ -48,6 +49,7 @@ struct RecordReport {
   AttestationNumber attestation{};
   ledger::Status status = ledger::Status::kValid;  // the status that the office has decided
   std::optional<AttestationNumber> replaced_by{};
+  uint64_t revision = 0;
   Bytes receipt{};
   std::string code{};  // This is the text of the certificate's QR code.
   Bytes pdf{};

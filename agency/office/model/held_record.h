@@ -18,6 +18,7 @@
 #include "office/model/act.h"
 #include "office/model/admitted.h"
 #include "office/model/cause.h"
+#include "office/model/keyed_call.h"
 #include "office/model/objection.h"
 #include "office/model/source.h"
 
@@ -79,15 +80,16 @@ struct HeldRecord {
   bool is_restricted = false;        // by a clerk's mark
   // The following members describe a version that is about to be stored.
   std::shared_ptr<const Author> author{};  // If this is null, the vault's actor is the author.
-  bool is_adoption = false;                // It makes the former identities confidential.
-  bool is_unlinked = false;                // The ledger is not told which version this adoption replaces.
-  std::vector<RecordId> to_compare{};      // These are its possible duplicates.
-  bool is_revoked_in_register = false;     // OpenCRVS has revoked it, so it is suspended at once.
-  Objections overrides{};                  // A clerk has overridden these objections.
-  std::set<uint64_t> other_deaths{};       // A clerk has said that these notices are about another person.
-  bool withholds_tags = false;             // It may be a copy of another office's restricted birth.
-  Causes causes{};                         // It is suspended for these from the start.
+  bool is_adoption = false;             // It hides the record, and makes the former identities confidential.
+  bool is_unlinked = false;             // The ledger is not told which version this adoption replaces.
+  std::vector<RecordId> to_compare{};   // These are its possible duplicates.
+  bool is_revoked_in_register = false;  // OpenCRVS has revoked it, so it is suspended at once.
+  Objections overrides{};               // A clerk has overridden these objections.
+  std::set<uint64_t> other_deaths{};    // A clerk has said that these notices are about another person.
+  bool withholds_tags = false;          // It may be a copy of another office's restricted birth.
+  Causes causes{};                      // It is suspended for these from the start.
   Admitted admitted{};
+  std::optional<KeyedAct> keyed{};  // A call with an idempotency key makes it.
 
   // The vault keeps these three from version to version.
   FormerIdentities former{};

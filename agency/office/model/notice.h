@@ -98,6 +98,7 @@ struct PartnerTerms {
   bool by_birth_country = false;         // `countries` refers to birth, not nationality.
   uint64_t keep_days = 365;              // how long the partner's notices are stored once decided
   std::string url{};                     // the partner's service; if empty, notices go as files
+  bool is_protection_agency = false;     // It protects refugees, so it may be told of their deaths.
 };
 
 // The result of receiving one envelope, which is an encrypted notice or answer.

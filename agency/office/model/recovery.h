@@ -61,6 +61,8 @@ struct LostChange {
   uint64_t time_ms = 0;
   std::optional<AttestationNumber> successor{};
   uint64_t entry_index = 0;
+  bool is_suspended_anew =
+      false;  // The vault knows of a suspension, but that one was lifted before this one.
 };
 
 // The ledger transactions that the office's keys have signed, but that its vault lacks. Either the vault is an old

@@ -32,6 +32,7 @@ struct Version {
   // The ledger's status of the record's last version. It is set only while a clerk has yet to decide about a status
   // change that was made without this vault.
   std::optional<ledger::Status> undecided{};
+  uint64_t revision = 0;  // Every act on the record raises it (vault/log/revisions.h).
 };
 
 // Returns the version's attestation, or Unavailable while its batch is pending.

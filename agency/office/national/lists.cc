@@ -55,19 +55,22 @@ absl::StatusOr<std::vector<std::string>> FindLeavers(Vault& vault, const StaffTa
 }
 
 // A removed log-in leaves nothing but its line in the log, which the caller's office may not be allowed to search.
-absl::StatusOr<std::vector<std::string>> FindRemovedBefore(Vault& vault, const std::vector<Actor>& people) {
-  std::vector<std::string> names;
-  if (people.empty()) return names;
-  std::set<std::string> removed;
+// Readmit logs the name alone, and an addition logs it with its role. The names are in lower case.
+absl::StatusOr<std::set<std::string>> FindRemovedNames(Vault& vault) {
+  std::map<std::string, std::pair<uint64_t, Act>> last;
   const OfficeLog::As as(vault.log(), {SystemUser()});
-  RETURN_IF_ERROR(ReadMatching(vault, {.act = std::string(ActName(Act::kRemoveClerk))}, [&](LogLine& line) {
-    removed.insert(absl::AsciiStrToLower(line.detail));
-    return true;
-  }));
-  for (const Actor& person : people) {
-    if (removed.contains(absl::AsciiStrToLower(person.name))) names.push_back(person.name);
+  for (const Act act : {Act::kRemoveClerk, Act::kAddClerk}) {
+    RETURN_IF_ERROR(ReadMatching(vault, {.act = std::string(ActName(act))}, [&](LogLine& line) {
+      auto& newest = last[absl::AsciiStrToLower(line.detail)];
+      newest = std::max(newest, std::pair(line.number, act));
+      return true;
+    }));
   }
-  return names;
+  std::set<std::string> removed;
+  for (const auto& [name, newest] : last) {
+    if (newest.second == Act::kRemoveClerk) removed.insert(name);
+  }
+  return removed;
 }
 
 }  // namespace
@@ -87,6 +90,14 @@ absl::StatusOr<std::vector<OfficeRow>> ReadOfficeTable(const std::string& file,
   return rows;
 }
 
+absl::Status Readmit(Vault& vault, const std::string& name) {
+  absl::Status of_provider = Staff(vault).Readmit(name);
+  if (!absl::IsNotFound(of_provider)) return of_provider;
+  ASSIGN_OR_RETURN(const std::set<std::string> removed, FindRemovedNames(vault));
+  return removed.contains(absl::AsciiStrToLower(name)) ? vault.log().Note({Act::kAddClerk, {}, name})
+                                                       : of_provider;
+}
+
 absl::StatusOr<ImportedStaff> ImportStaff(Vault& vault, const std::string& file,
                                           const std::vector<std::string>& said, const std::string& out) {
   if (files::FileExists(out)) return absl::AlreadyExistsError(out + " exists: name another file");
@@ -100,6 +111,7 @@ absl::StatusOr<ImportedStaff> ImportStaff(Vault& vault, const std::string& file,
   done.left_out = std::erase_if(table.rows, std::mem_fn(&ListRow::has_left));
   std::map<std::string, StaffMember> known;
   for (const StaffMember& one : members) known[absl::AsciiStrToLower(one.actor.name)] = one;
+  ASSIGN_OR_RETURN(const std::set<std::string> removed, FindRemovedNames(vault));
   std::set<std::string> listed;
   std::vector<Actor> people, moving;
   std::vector<std::string> codes;
@@ -130,18 +142,23 @@ absl::StatusOr<ImportedStaff> ImportStaff(Vault& vault, const std::string& file,
       const Actor& before = same->second.actor;
       // A table without roles does not say that a supervisor is none.
       if (before.kind != kind || (before.is_supervisor != person.is_supervisor && !role.empty()))
-        return wrong("the vault has this name with another role: remove it first (symbolon clerk remove)");
+        return wrong(
+            "the vault has this name with another role: first run `symbolon clerk remove` and `symbolon "
+            "clerk readmit`");
       if (before.office == person.office) continue;
       if (!same->second.subject.empty())
         return wrong("this person's office is the one that the provider names");
       moving.push_back(person);
       continue;
     }
+    if (removed.contains(absl::AsciiStrToLower(name))) {
+      done.removed_before.push_back(name);
+      continue;
+    }
     people.push_back(person);
     codes.push_back(code);
   }
   done.added = people.size();
-  ASSIGN_OR_RETURN(done.added_again, FindRemovedBefore(vault, people));
   ASSIGN_OR_RETURN(Transaction transaction, vault.Begin());
   for (const Actor& person : moving) {
     RETURN_IF_ERROR(Annotate(Staff(vault).Move(person.name, person.office), Visible(person.name)));

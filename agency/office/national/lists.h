@@ -24,9 +24,9 @@ struct ImportedStaff {
   // These people can still log in, although the table says that they have left, or omits them from their office and
   // role.
   std::vector<std::string> leavers{};
-  TableAccount account{};                  // the table's unused columns, and warnings
-  std::vector<std::string> moved{};        // the clerks who were moved to another office
-  std::vector<std::string> added_again{};  // the added people whose names were removed before
+  TableAccount account{};                     // the table's unused columns, and warnings
+  std::vector<std::string> moved{};           // the clerks who were moved to another office
+  std::vector<std::string> removed_before{};  // These people are left out until somebody readmits them.
 };
 
 // Reads the columns name, office (a code, or * for all) and optionally role. Each person whom the vault lacks is added
@@ -34,5 +34,8 @@ struct ImportedStaff {
 // different office is moved there. Nobody is removed.
 absl::StatusOr<ImportedStaff> ImportStaff(Vault& vault, const std::string& file,
                                           const std::vector<std::string>& said, const std::string& out);
+
+// Lets ImportStaff add a removed person again, and lets the OpenID provider log them in.
+absl::Status Readmit(Vault& vault, const std::string& name);
 
 }  // namespace symbolon::office

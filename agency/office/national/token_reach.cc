@@ -24,7 +24,7 @@ absl::StatusOr<std::vector<std::string>> TokensThatPrintAll(Vault& vault) {
   const OfficeId top =
       has_one_top ? std::ranges::find(offices, kWholeAgency, &OfficeEntry::parent)->id : kWholeAgency;
   for (const StaffMember& one : tokens) {
-    if (policy.prints_anywhere || one.actor.office == kWholeAgency || one.actor.office == top)
+    if (MayHandOutAnywhere(one.actor, policy) || one.actor.office == kWholeAgency || one.actor.office == top)
       names.push_back(one.actor.name);
   }
   return names;

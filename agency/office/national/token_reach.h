@@ -16,8 +16,7 @@ absl::StatusOr<std::vector<std::string>> TokensThatPrintAll(Vault& vault);
 
 // Tells an administrator what to do about such a token.
 inline constexpr char kLimitPrinting[] =
-    "To limit a token to its office, run `symbolon clerk offices --print jurisdiction`, and make the token "
-    "with "
-    "--office (docs/operating/national.md#log-in)";
+    "To limit a token to one office, make it with --office and without the right print_anywhere "
+    "(docs/operating/national.md#log-in)";
 
 }  // namespace symbolon::office

@@ -401,8 +401,8 @@ absl::Status RecallProtectedNotices(const ClientProfile& profile, Vault& vault) 
     const absl::StatusOr<HeldRecord> held = vault.records().Record(newest);
     if (absl::IsNotFound(held.status())) continue;
     RETURN_IF_ERROR(held.status());
-    ASSIGN_OR_RETURN(const bool is_protected, NamesProtectedPerson(vault, held->record, one.passport));
-    if (is_protected) stopped.insert(FileNameOf(one.thread, one.sequence));
+    ASSIGN_OR_RETURN(const bool may_leave, MayStillLeave(vault, one, held->record));
+    if (!may_leave) stopped.insert(FileNameOf(one.thread, one.sequence));
   }
   if (stopped.empty()) return absl::OkStatus();
   return RemoveFromOutboxes(profile, vault, [&](const std::string& name) { return stopped.contains(name); });

@@ -13,6 +13,7 @@
 #include "office/notices/walk.h"
 #include "office/rules/people.h"
 #include "office/vault/log/office_log.h"
+#include "office/vault/notices/protected_people.h"
 
 namespace symbolon::office {
 namespace {
@@ -233,6 +234,10 @@ absl::Status Inbox::Take(const Partner& partner, const NoticeMessage& message,
     notice.presentation = message.presentation;
   }
   RETURN_IF_ERROR(Store(notice, !is_same));
+  if (partner.is_protection_agency && type != nullptr) {
+    ASSIGN_OR_RETURN(const std::optional<identity::Record> death, EventOf(vault_, notice));
+    if (death) RETURN_IF_ERROR(ProtectedPeople(vault_).AddDeceased({&*death}));
+  }
   RETURN_IF_ERROR(vault_.log()
                       .Append({Act::kReceive,
                                {},

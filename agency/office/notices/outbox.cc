@@ -14,6 +14,7 @@
 #include "office/vault/approvals/approvals.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/notices/notice_matches.h"
+#include "office/vault/notices/protected_people.h"
 
 namespace symbolon::office {
 namespace {
@@ -39,8 +40,27 @@ absl::StatusOr<std::optional<HeldRecord>> ValidRecord(Vault& vault, RecordId id)
   return vault.records().Record(id);
 }
 
-bool MayBeTold(const Partner& partner, const std::optional<HeldRecord>& valid) {
-  return valid && partner.AgreementCovers(valid->record) && !SuggestsRefugee(valid->record);
+// Looks into the vault only if the record itself suggests a refugee. The release and each exchange check everything.
+absl::StatusOr<bool> MayBeTold(Vault& vault, const Partner& partner, const std::optional<HeldRecord>& valid) {
+  if (!valid || !partner.AgreementCovers(valid->record)) return false;
+  if (!SuggestsRefugee(valid->record)) return true;
+  ASSIGN_OR_RETURN(const Clearance clearance, ClearanceOf(vault, partner, valid->record));
+  return clearance.kind != Clearance::kForbidden;
+}
+
+// The issuer of a travel document is not known before a clerk names it.
+absl::StatusOr<bool> IsToBeOffered(Vault& vault, const Partner& partner, const identity::Record& record) {
+  ASSIGN_OR_RETURN(const Clearance clearance, ClearanceOf(vault, partner, record));
+  return clearance.kind == Clearance::kEntrusted ||
+         (clearance.kind == Clearance::kNobodyProtected && partner.NamesCountryOf(record));
+}
+
+absl::Status CheckIsIssuer(const Partner& partner, const Clearance& clearance, const Release& release) {
+  ASSIGN_OR_RETURN(const bool has_issued, release.has_issued(clearance.travel_document));
+  if (has_issued) return absl::OkStatus();
+  return NotReleased(
+      kProtectedPerson,
+      partner.name() + " has neither granted this person's status nor issued their travel document");
 }
 
 std::string KindOfNotice(const Dispatch& dispatch) {
@@ -130,8 +150,8 @@ absl::Status Outbox::CollectNew(const std::vector<Partner>& partners,
       if (!partner.AgreementCovers(held.record)) continue;
       ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault_.records().AllVersions(id));
       if (std::ranges::min(versions) < partner.since) continue;
-      ASSIGN_OR_RETURN(const bool is_protected, NamesProtectedPerson(vault_, held.record));
-      if (!is_protected) covered.emplace_back(&partner, id);
+      ASSIGN_OR_RETURN(const bool is_offered, IsToBeOffered(vault_, partner, held.record));
+      if (is_offered) covered.emplace_back(&partner, id);
     }
   }
   if (covered.empty()) return absl::OkStatus();
@@ -155,7 +175,8 @@ absl::Status Outbox::FollowChange(Dispatch& dispatch, const std::vector<Partner>
   dispatch.is_stale = false;
   ASSIGN_OR_RETURN(const std::optional<HeldRecord> valid, ValidRecord(vault_, id));
   const auto partner = std::ranges::find(partners, dispatch.partner, &Partner::name);
-  const bool may_be_told = partner != partners.end() && MayBeTold(*partner, valid);
+  ASSIGN_OR_RETURN(const bool may_be_told,
+                   partner != partners.end() ? MayBeTold(vault_, *partner, valid) : false);
   const bool is_open = dispatch.state == Dispatch::kWaits || dispatch.state == Dispatch::kOnItsWay;
   if (dispatch.left == kNoRecord && is_open && !may_be_told) return store_.Remove(dispatch);
   // The partner knows all that a reissued record says.
@@ -211,8 +232,8 @@ absl::StatusOr<NoticePage<ShownDispatch>> Outbox::List(Dispatch::State state, si
     if (partner == partners.end() || !vault_.records().CheckMayShow(dispatch.record).ok()) continue;
     ASSIGN_OR_RETURN(const std::optional<HeldRecord> valid, ValidRecord(vault_, dispatch.record));
     if (!valid && dispatch.left == kNoRecord) continue;
-    const bool withdraws =
-        dispatch.left != kNoRecord && (dispatch.kind == kNoticeWithdrawn || !MayBeTold(*partner, valid));
+    ASSIGN_OR_RETURN(const bool may_be_told, MayBeTold(vault_, *partner, valid));
+    const bool withdraws = dispatch.left != kNoRecord && (dispatch.kind == kNoticeWithdrawn || !may_be_told);
     const std::string kind = state > Dispatch::kWithheld ? dispatch.kind
                              : withdraws                 ? kNoticeWithdrawn
                                                          : KindOfNotice(dispatch);
@@ -252,16 +273,17 @@ absl::Status Outbox::ReleaseTo(Registrar& registrar, const Partner& partner, Rec
   const auto passport = release.passport.empty() ? identity::Canonical<Bytes>(Bytes())
                                                  : identity::CanonicalNumber(release.passport);
   if (!passport.ok()) return absl::InvalidArgumentError("a passport number has Latin letters and digits");
-  ASSIGN_OR_RETURN(const bool is_protected, NamesProtectedPerson(vault_, held->record, *passport));
-  if (is_protected) {
+  ASSIGN_OR_RETURN(const Clearance clearance, ClearanceOf(vault_, partner, held->record, *passport));
+  if (clearance.kind == Clearance::kForbidden) {
     return NotReleased(kProtectedPerson,
                        "a person in this record may have sought protection, or has no state's nationality. "
-                       "No notice can be made of it");
+                       "This partner may not be told of it (docs/guides/refugees.md)");
   }
   if (!partner.AgreementCovers(held->record))
     return NotReleased("not_agreed",
                        fmt::format("the agreement with {} does not cover this record", partner.name()));
-  if (!release.nobody_has_fled)
+  const bool needs_statement = clearance.NeedsStatementFor(partner);
+  if (needs_statement && !release.nobody_has_fled)
     return NotReleased("statement_needed",
                        "state that no person in it, parents and spouses included, has sought protection "
                        "(--nobody-has-fled)");
@@ -269,11 +291,17 @@ absl::Status Outbox::ReleaseTo(Registrar& registrar, const Partner& partner, Rec
     return NotReleased(
         "request_needed",
         "a birth or a marriage leaves only if the person or a parent has asked for it (--requested)");
-  RETURN_IF_ERROR(HandOut(vault_, Act::kExport, {id},
-                          fmt::format("notice to {}; stated: no named person has sought protection{}",
-                                      partner.name(), release.is_requested ? "; on request" : ""),
-                          *passport));
-  return Send(partner, id, /*withdraws=*/false, *passport);
+  const bool is_issuer = clearance.kind == Clearance::kIfIssuer;
+  if (is_issuer) RETURN_IF_ERROR(CheckIsIssuer(partner, clearance, release));
+  const Bytes& hint = is_issuer ? clearance.travel_document : *passport;
+  RETURN_IF_ERROR(
+      HandOut(vault_, Act::kExport, {id},
+              fmt::format("notice to {}{}{}", partner.name(),
+                          needs_statement ? "; stated: no named person has sought protection" : "",
+                          release.is_requested ? "; on request" : ""),
+              hint));
+  if (partner.is_protection_agency) RETURN_IF_ERROR(ProtectedPeople(vault_).AddDeceased({&held->record, id}));
+  return Send(partner, id, /*withdraws=*/false, hint);
 }
 
 // In one transaction, so that the notice cannot leave between the question and the decision.
@@ -313,8 +341,8 @@ absl::Status Outbox::Withhold(const Partner& partner, RecordId id) {
 }
 
 absl::StatusOr<bool> Outbox::StopIfProtected(const Dispatch& dispatch, const identity::Record& record) {
-  ASSIGN_OR_RETURN(const bool is_protected, NamesProtectedPerson(vault_, record, dispatch.passport));
-  if (!is_protected) return false;
+  ASSIGN_OR_RETURN(const bool may_leave, MayStillLeave(vault_, dispatch, record));
+  if (may_leave) return false;
   ASSIGN_OR_RETURN(Transaction transaction, store_.Begin());
   ASSIGN_OR_RETURN(std::optional<Dispatch> now, StillOnItsWay(dispatch));
   if (!now) return true;

@@ -1,10 +1,11 @@
 #pragma once
 // The outbox stores the notices that report deaths, births and marriages to partner offices. A notice is sent only
-// after a clerk has released it, and never if it may be about a refugee.
+// after a clerk has released it, and about a refugee only to a partner that protection.h clears.
 
 #include <absl/status/statusor.h>
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -26,6 +27,8 @@ struct Release {
   // The person or a parent has asked for the notice; required for births and marriages.
   bool is_requested = false;
   std::string passport{};  // the deceased's passport number, as a hint
+  // Tells whether the partner has attested a travel document with this number.
+  std::function<absl::StatusOr<bool>(ByteView number)> has_issued = [](ByteView) { return false; };
 };
 
 // An outgoing notice as it is shown to a clerk.
@@ -82,7 +85,7 @@ class Outbox {
   // These update the notices whose records were corrected, reissued, revoked or erased.
   absl::Status FollowChanges();
   absl::Status FollowChange(Dispatch& dispatch, const std::vector<Partner>& partners);
-  // If the record names a person with a protection status, hands the notice back to a clerk, and returns true.
+  // If the record names a protected person of whom the partner may not hear, hands the notice back to a clerk, and returns true.
   absl::StatusOr<bool> StopIfProtected(const Dispatch& dispatch, const identity::Record& record);
   absl::StatusOr<Dispatch> DispatchFor(const Partner& partner, RecordId id);
   // Reloads the dispatch. Returns nullopt if its message is no longer being sent.

@@ -27,7 +27,10 @@ absl::Status CheckAgreement(Partner& partner) {
   partner.agreement = *agreement;
   if (partner.sends.empty() && partner.receives.empty())
     return absl::InvalidArgumentError("say which events are sent, which are received, or both");
-  if (!partner.sends.empty() && partner.countries.empty())
+  if (partner.is_protection_agency && !partner.sends.empty() &&
+      partner.sends != std::vector<std::string>{"death"})
+    return absl::InvalidArgumentError("a protection agency is sent only deaths");
+  if (!partner.sends.empty() && partner.countries.empty() && !partner.is_protection_agency)
     return absl::InvalidArgumentError(
         "say whose events are sent: a country such as VNM, or \"all\" for an agency of your own state");
   for (std::string& country : partner.countries) {
@@ -67,12 +70,15 @@ absl::Status StorePartners(Vault& vault, const std::vector<Partner>& all, const 
 }  // namespace
 
 bool Partner::AgreementCovers(const identity::Record& record) const {
-  return std::ranges::count(sends, record.type->name) > 0 &&
-         std::ranges::any_of(PeopleNamedIn(record), [&](const NamedPerson& one) {
-           return one.role == NamedPerson::kSubject &&
-                  (std::ranges::count(countries, kAllCountries) > 0 ||
-                   std::ranges::count(countries, by_birth_country ? one.birth_country : one.nationality) > 0);
-         });
+  return std::ranges::count(sends, record.type->name) > 0 && (is_protection_agency || NamesCountryOf(record));
+}
+
+bool Partner::NamesCountryOf(const identity::Record& record) const {
+  return std::ranges::any_of(PeopleNamedIn(record), [&](const NamedPerson& one) {
+    return one.role == NamedPerson::kSubject &&
+           (std::ranges::count(countries, kAllCountries) > 0 ||
+            std::ranges::count(countries, by_birth_country ? one.birth_country : one.nationality) > 0);
+  });
 }
 
 Json PartnerJson(const Partner& partner) {
@@ -87,7 +93,8 @@ Json PartnerJson(const Partner& partner) {
           {"countries", partner.countries},
           {"by", partner.by_birth_country ? "birth_country" : "nationality"},
           {"keep_days", partner.keep_days},
-          {"url", partner.url}};
+          {"url", partner.url},
+          {"protection_agency", partner.is_protection_agency}};
 }
 
 absl::StatusOr<std::vector<Partner>> PartnersOf(Vault& vault) {
@@ -95,12 +102,13 @@ absl::StatusOr<std::vector<Partner>> PartnersOf(Vault& vault) {
   std::vector<Partner> all;
   for (const Json& one : text.empty() ? Json::array() : ParseJson(text)) {
     ASSIGN_OR_RETURN(const Digest key, DigestFromHex(TextField(one, "key")));
-    all.push_back({{one["agreement"], one["send"], one["receive"], one["countries"],
-                    one["by"] == "birth_country", one["keep_days"], one["url"]},
-                   {one["agency"], one["office"], key, one["until_s"]},
-                   RecordId(one["since"].get<uint64_t>()),
-                   one["token"],
-                   TextField(one, "former")});
+    all.push_back(
+        {{one["agreement"], one["send"], one["receive"], one["countries"], one["by"] == "birth_country",
+          one["keep_days"], one["url"], one.value("protection_agency", false)},
+         {one["agency"], one["office"], key, one["until_s"]},
+         RecordId(one["since"].get<uint64_t>()),
+         one["token"],
+         TextField(one, "former")});
   }
   return all;
 }
@@ -130,9 +138,10 @@ absl::Status SetPartner(Vault& vault, Partner partner) {
   RETURN_IF_ERROR(KeepNoticeKeys(vault));  // no older release may exchange with another key
   RETURN_IF_ERROR(StorePartners(
       vault, all,
-      fmt::format("{} {}; {}; sends {} of {}; receives {}", partner.name(), partner.address.Fingerprint(),
+      fmt::format("{} {}; {}; sends {} of {}; receives {}{}", partner.name(), partner.address.Fingerprint(),
                   partner.agreement, fmt::join(partner.sends, ","), fmt::join(partner.countries, ","),
-                  fmt::join(partner.receives, ","))));
+                  fmt::join(partner.receives, ","),
+                  partner.is_protection_agency ? "; a protection agency" : "")));
   return transaction.Commit();
 }
 

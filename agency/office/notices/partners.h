@@ -28,6 +28,8 @@ struct Partner : PartnerTerms {
   std::string name() const { return address.Name(); }
   // Says whether the agreement covers this record.
   bool AgreementCovers(const identity::Record& record) const;
+  // Says whether a subject of the record is from one of `countries`.
+  bool NamesCountryOf(const identity::Record& record) const;
 };
 
 // Describes the partner, and leaves its token out.

@@ -4,11 +4,14 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "identity/canonical/country.h"
+#include "identity/visa.h"
 #include "office/rules/flight.h"
 #include "office/vault/approvals/approval_use.h"
 #include "office/vault/approvals/approvals.h"
@@ -69,13 +72,10 @@ absl::Status CheckIsOneIdentity(const std::vector<identity::Record>& found) {
       "several_identities");
 }
 
-}  // namespace
-
 absl::StatusOr<bool> NamesProtectedPerson(Vault& vault, const identity::Record& record, ByteView passport) {
   if (SuggestsRefugee(record)) return true;
   ASSIGN_OR_RETURN(const bool protects_any, ProtectedPeople(vault).HasAny());
   if (!protects_any) return false;
-  const OfficeLog::As whole_vault(vault.log(), {{Actor::Kind::kConnector, "notices"}});
   const std::vector<NamedPerson> named = PeopleNamedIn(record, passport);
   std::vector<NamedPerson> all = named;
   for (const NamedPerson& person : named) RETURN_IF_ERROR(AddLinkedPeople(vault, person, all));
@@ -89,6 +89,61 @@ absl::StatusOr<bool> NamesProtectedPerson(Vault& vault, const identity::Record& 
     if (is_protected) return true;
   }
   return false;
+}
+
+// A state that has ended, such as North Viet Nam, may be any state of today.
+bool MayComeFrom(const identity::Record& record, ByteView state) {
+  const std::array countries = {record.Get("nationality"), record.Get("birth_country"),
+                                record.Get("former_habitual_residence"),
+                                record.Get("birth_subdivision").substr(0, 2)};
+  return std::ranges::any_of(countries, [&](ByteView country) {
+    const identity::Canonical<Bytes> present = identity::CanonicalCountry(country);
+    return !country.empty() && (!present.ok() || *present == state);
+  });
+}
+
+// A possible match is enough to name a state of origin, but only a sure one names a state that may be told.
+absl::StatusOr<Clearance> ClearanceOfDeath(Vault& vault, const Partner& partner,
+                                           const identity::Record& death) {
+  const std::string state = identity::StateOfAgency(partner.address.agency);
+  if (state.empty())
+    return Clearance{partner.is_protection_agency ? Clearance::kEntrusted : Clearance::kForbidden};
+  const NamedPerson person = SubjectsOf(death)[0];
+  ASSIGN_OR_RETURN(std::vector<identity::Record> known, ProtectedPeople(vault).Matching(person));
+  known.push_back(death);
+  Clearance clearance{partner.is_protection_agency ? Clearance::kEntrusted : Clearance::kForbidden};
+  ASSIGN_OR_RETURN(const std::vector<PersonMatch> matches, PeopleIndex(vault).FindLinked(person));
+  for (const PersonMatch& match : matches) {
+    const identity::Record& record = match.held.record;
+    if (match.likeness >= Likeness::kPossible) known.push_back(record);
+    if (match.likeness != Likeness::kSame || record.type->name != "protection_status") continue;
+    const ByteView document = record.Get("travel_document_number");
+    if (record.Get("granting_country") == state) clearance = {Clearance::kEntrusted};
+    if (clearance.kind == Clearance::kForbidden && !document.empty())
+      clearance = {Clearance::kIfIssuer, Bytes(document)};
+  }
+  const bool is_origin = std::ranges::any_of(known, [&](const auto& one) { return MayComeFrom(one, state); });
+  return is_origin ? Clearance{Clearance::kForbidden} : clearance;
+}
+
+}  // namespace
+
+absl::StatusOr<Clearance> ClearanceOf(Vault& vault, const Partner& partner, const identity::Record& record,
+                                      ByteView passport) {
+  const OfficeLog::As whole_vault(vault.log(), {{Actor::Kind::kConnector, "notices"}});
+  ASSIGN_OR_RETURN(const bool is_protected, NamesProtectedPerson(vault, record, passport));
+  if (!is_protected) return Clearance();
+  if (record.type->name != "death") return Clearance{Clearance::kForbidden};
+  return ClearanceOfDeath(vault, partner, record);
+}
+
+absl::StatusOr<bool> MayStillLeave(Vault& vault, const Dispatch& dispatch, const identity::Record& record) {
+  const absl::StatusOr<Partner> partner = FindPartner(vault, dispatch.partner);
+  if (!absl::IsNotFound(partner.status())) RETURN_IF_ERROR(partner.status());
+  ASSIGN_OR_RETURN(const Clearance clearance,
+                   ClearanceOf(vault, partner.value_or(Partner()), record, dispatch.passport));
+  return clearance.kind != Clearance::kForbidden &&
+         (clearance.kind != Clearance::kIfIssuer || dispatch.passport == clearance.travel_document);
 }
 
 absl::StatusOr<uint64_t> EraseProtectedIdentity(Vault& vault, const std::vector<std::string>& words,

@@ -32,6 +32,7 @@
 #include "office/vault/records/read_ahead.h"
 #include "office/vault/records/retention.h"
 #include "office/vault/search/people_index.h"
+#include "office/vault/staff/keyed_acts.h"
 #include "office/waiting/waiting.h"
 
 namespace symbolon::office {
@@ -278,6 +279,7 @@ absl::StatusOr<CheckedRecord> CheckGiven(Vault* vault, const GivenRecord& given)
 }
 
 absl::Status PublishMutation::ExpectPrepare(Vault& vault) const {
+  for (size_t i = 0; call_ && i < records_.size(); ++i) KeyedActs(vault).Expect(*call_, i);
   Admitter admitter(vault);
   for (const GivenRecord& given : records_) {
     RecordOutcome outcome;
@@ -305,6 +307,11 @@ absl::StatusOr<Decided> PublishMutation::Prepare(Registrar& registrar, Vault& va
   std::set<std::pair<uint16_t, Bytes>> numbers;
   TableIntent intent;
   for (size_t i = 0; i < records_.size(); ++i) {
+    ASSIGN_OR_RETURN(std::optional<RecordOutcome> stored, FindStoredOutcome(vault, call_, i));
+    if (stored) {
+      outcomes_[i] = *std::move(stored);
+      continue;
+    }
     ImportedRow row = ReadGiven(records_[i], outcomes_[i]);
     if (!row.record || !row.ok()) continue;
     identity::Record& record = *row.record;
@@ -337,6 +344,7 @@ absl::StatusOr<Decided> PublishMutation::Prepare(Registrar& registrar, Vault& va
     ShowOverrides(admitted.admission, overrides);
     HeldRecord& next = plan.to_attest.emplace_back(std::move(admitted.next));
     CompleteVersion(admitted.found, admitted.admission, next);
+    if (call_) next.keyed = KeyedActs(vault).Of(*call_, i);
     new_.emplace_back(i, HeldRecord{next.number, record, {}, next.replaces});
     if (const auto duplicate = admitted.admission.facts.duplicate)
       new_.back().second.to_compare = {*duplicate};
@@ -363,8 +371,11 @@ absl::Status PublishMutation::Finish(Vault& vault, absl::Status applied) {
   for (const Case& held : held_) RETURN_IF_ERROR(OpenCaseOfGiven(vault, held, keep_years_));
   // Also one that was published before.
   for (size_t i = 0; i < records_.size() && applied.ok(); ++i) {
-    if (!records_[i].is_restricted || !outcomes_[i].attestation || !outcomes_[i].refusals.empty()) continue;
-    ASSIGN_OR_RETURN(const Version version, VersionOf(vault, *outcomes_[i].attestation));
+    const RecordOutcome& outcome = outcomes_[i];
+    if (!records_[i].is_restricted || !outcome.attestation || !outcome.refusals.empty() ||
+        outcome.is_repeated)
+      continue;
+    ASSIGN_OR_RETURN(const Version version, VersionOf(vault, *outcome.attestation));
     ASSIGN_OR_RETURN(const HeldRecord held, vault.records().Record(version.id));
     if (!IsRestricted(held)) applied = RestrictRecord(vault, version.id, true);
   }
@@ -383,6 +394,14 @@ absl::StatusOr<Decided> GivenChange::Prepare(Registrar& registrar, Vault& vault)
   ASSIGN_OR_RETURN(const Version version, VersionOf(vault, attestation_));
   RETURN_IF_ERROR(vault.records().CheckMayChange(version.id));
   change_.ids = {version.id};
+  ASSIGN_OR_RETURN(std::optional<RecordOutcome> stored, FindStoredOutcome(vault, change_.call));
+  if (stored) {
+    changed_ = *std::move(stored);
+    is_so_already_ = true;
+    return Decided{};  // The executor sends what still waits.
+  }
+  // A suspension that names its revision follows its record to the newest version.
+  if (change_.revision && act == Act::kSuspend) return RecordMutation::Prepare(registrar, vault);
   ASSIGN_OR_RETURN(const std::optional<Version> successor, SuccessorOf(vault, version));
   ASSIGN_OR_RETURN(const ledger::Status now, StatusInVault(vault, version));
   const Version& newer = successor ? *successor : version;
@@ -410,10 +429,21 @@ absl::Status GivenChange::Finish(Vault& vault, absl::Status applied) {
   if (is_so_already_) return applied;
   RETURN_IF_ERROR(RecordMutation::Finish(vault, std::move(applied)));
   const bool keeps_version = change_.act == Act::kSuspend || change_.act == Act::kReinstate;
-  changed_ = {outcome().successor.value_or(attestation_),
+  changed_ = {outcome().successor.value_or(outcome().attestations[0]),
               !keeps_version || !outcome().changed_causes.empty()};
   changed_.warnings = WarningsOfChange(outcome());
   return absl::OkStatus();
+}
+
+absl::StatusOr<std::optional<RecordOutcome>> FindStoredOutcome(Vault& vault,
+                                                               const std::optional<KeyedCall>& call,
+                                                               size_t place) {
+  if (!call) return std::nullopt;
+  ASSIGN_OR_RETURN(const std::optional<KeyedAct> stored, KeyedActs(vault).Find(*call, place));
+  if (!stored) return std::nullopt;
+  ASSIGN_OR_RETURN(const Version version, vault.records().Get(stored->record));
+  ASSIGN_OR_RETURN(const AttestationNumber attestation, RequireAttestation(version));
+  return RecordOutcome{.attestation = attestation, .is_new = stored->is_new, .is_repeated = true};
 }
 
 absl::Status Revoked() {

@@ -46,8 +46,9 @@ absl::Status KeepForClerk(Vault& vault, const GivenRecord& given, uint64_t keep_
 // outlive this object.
 class PublishMutation final : public Mutation {
  public:
-  PublishMutation(const std::vector<GivenRecord>& records, uint64_t keep_years)
-      : records_(records), keep_years_(keep_years) {}
+  PublishMutation(const std::vector<GivenRecord>& records, uint64_t keep_years,
+                  std::optional<KeyedCall> call = {})
+      : records_(records), keep_years_(keep_years), call_(std::move(call)) {}
 
   bool attests() const override { return true; }
   absl::StatusOr<Decided> Prepare(Registrar& registrar, Vault& vault) override;
@@ -59,6 +60,7 @@ class PublishMutation final : public Mutation {
  private:
   const std::vector<GivenRecord>& records_;
   const uint64_t keep_years_;
+  const std::optional<KeyedCall> call_;
   std::vector<RecordOutcome> outcomes_;
   std::vector<std::pair<size_t, HeldRecord>> new_;  // each with its index in `records_`
   // The questions for a clerk about the records that must wait for a decision.
@@ -79,10 +81,16 @@ class GivenChange final : public RecordMutation {
  private:
   const AttestationNumber attestation_;
   const GivenAttributes corrected_;
-  // True if the record already has the requested revocation or correction, as when a call is repeated.
+  // True if the record already has the requested revocation or correction, or the call's act is stored.
   bool is_so_already_ = false;
   RecordOutcome changed_;
 };
+
+// Returns the outcome of the act at this place of the call, if an earlier attempt has stored it. Fails with Unavailable
+// while its new version has yet to reach the ledger.
+absl::StatusOr<std::optional<RecordOutcome>> FindStoredOutcome(Vault& vault,
+                                                               const std::optional<KeyedCall>& call,
+                                                               size_t place = 0);
 
 // These return FailedPrecondition with the reasons `revoked` and `replaced`.
 absl::Status Revoked();

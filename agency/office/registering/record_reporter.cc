@@ -99,6 +99,7 @@ absl::Status RecordReporter::Read(Job& job) {
   const OfficeLog::As acting(vault_->log(), {job.actor});
   for (RecordReport& report : job.reports) {
     ASSIGN_OR_RETURN(const Version version, VersionOf(*vault_, report.attestation));
+    report.revision = version.revision;
     ASSIGN_OR_RETURN(report.status, StatusInVault(*vault_, version));
     ASSIGN_OR_RETURN(report.receipt, vault_->records().Receipt(version.id));
     if (report.status == ledger::Status::kRevoked) {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "office/rules/adoption.h"
 #include "office/rules/jurisdiction.h"
 #include "office/rules/record_doubts.h"
 #include "office/rules/suspension.h"
@@ -91,6 +92,10 @@ std::string_view CaseSentence(std::string_view reason) {
     return "A clerk had reinstated this record. Its row then was missing from a table, came back, and has "
            "suspended it "
            "again. Either the paper was reported anew, or the list comes in several parts";
+  if (reason == kAdoptionLeftovers)
+    return "After an adoption, these attributes may still have values of the former name or parents. Correct "
+           "or empty "
+           "them with `records correct`";
   if (reason == kCaseHolderDied)
     return "This record is valid, but a clerk has confirmed its holder's death for another record";
   if (reason == kCaseRevived)
@@ -203,11 +208,6 @@ std::vector<RecordProblem> WarningsOf(const Admission& admission, const Comparis
                                       const RowPolicy& policy) {
   std::vector<RecordProblem> warnings;
   if (admission.attests()) warnings = WarningsOfFacts(found, admission.facts);
-  if (admission.attests() && policy.entrance == RowPolicy::kTable && found.before &&
-      found.before->former.is_confidential && !admission.objections.empty())
-    warnings.push_back({"", "objection_overridden",
-                        "With --decide valid, this row changes the record of an adopted child. Check that it "
-                        "states nothing about the former parents."});
   if (admission.action == RowDecision::kKeep && admission.objections.empty())
     warnings = WarningsOfFacts(found, {});
   if (found.before && (found.merge.silent & ~found.source.unmapped).any() && policy.changes_values &&

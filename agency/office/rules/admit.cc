@@ -200,11 +200,7 @@ bool IsAnswered(const Applicant& row, const Objections& objections, const RowPol
 // A doubt about a published record's values is no reason to end it, so only `valid` settles that.
 RowDecision DecideDespite(const Applicant& row, const Objections& objections, RowDecision decision,
                           const RowPolicy& policy) {
-  // A decision that is meant for other rows must not put the former parents on a child's certificate.
-  const std::optional<HeldRecord>& held = row.found.returning ? row.found.returning->held : row.found.before;
-  const bool undoes_adoption = policy.entrance == RowPolicy::kTable && held && held->former.is_confidential &&
-                               !row.found.merge.conflicts.empty() && !row.facts.is_in_open_case;
-  const bool is_settled = policy.decision && !row.found.merge.is_inconsistent && !undoes_adoption &&
+  const bool is_settled = policy.decision && !row.found.merge.is_inconsistent &&
                           !(row.breaches.refusal && policy.entrance == RowPolicy::kTable) &&
                           (policy.correct || !row.found.has_other_names);
   if (is_settled && policy.decision == ledger::Status::kValid) return decision;
@@ -310,6 +306,13 @@ bool NeedsFacts(const Comparison& found, const RowPolicy& policy) {
 
 Admission Admit(const identity::Record& record, std::span<const Refusal> warnings, const Comparison& found,
                 RecordFacts facts, const RowPolicy& policy) {
+  // A decision about all rows of a table must not put the former parents on a child's certificate.
+  const std::optional<HeldRecord>& held = found.returning ? found.returning->held : found.before;
+  if (policy.decision && policy.entrance == RowPolicy::kTable && held && held->former.is_confidential) {
+    RowPolicy undecided = policy;
+    undecided.decision.reset();
+    return Admit(record, warnings, found, std::move(facts), undecided);
+  }
   const Breaches breaches = CheckGuarantees({.is_published = found.before.has_value()}, {}, {facts.source},
                                             {.revoked_by = facts.revoked_by, .is_refused = facts.is_refused});
   // A row that arrives revoked is attested despite its doubts, so they count once a table would make it valid.

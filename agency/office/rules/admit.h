@@ -90,7 +90,6 @@ struct RecordFacts {
   bool copies_restricted = false, withholds_tags = false;
   // The row completes a date of which a clerk has accepted only the year, in a case `not_foreseen` or `new_reading`.
   bool year_was_accepted = false;
-  bool is_in_open_case = false;  // A clerk could see this row's values in a case that is still open.
   // These flags cause only warnings. In order, they mean that the row resembles a revoked or suspended record; that its
   // number may be another spelling of an erased number; that it replaces a document that is still valid; that its
   // person has another valid visa with the same number; and that it is a card with the same number as a passport.
@@ -107,7 +106,7 @@ struct RecordFacts {
   bool ShapeVersion() const {
     return death || fraud || ended || !revoked_by.empty() || !dismissed.empty() ||
            like_number.id != kNoRecord || repeats_row || was_restricted || copies_restricted ||
-           year_was_accepted || is_in_open_case || !causes.empty() || !to_compare.empty();
+           year_was_accepted || !causes.empty() || !to_compare.empty();
   }
 };
 

@@ -41,12 +41,21 @@ absl::Status LogInNeeded(const std::string& why) {
 absl::StatusOr<Authorization> Authorize(const Intent& intent, const Actor& actor,
                                         const ApprovalState& state) {
   RETURN_IF_ERROR(CheckMayChange(actor));
-  if (actor.kind == Actor::Kind::kConnector || actor.is_exempt) return Authorization{Authorization::kExempt};
+  if ((actor.kind == Actor::Kind::kConnector && !actor.is_unnamed_token) || actor.is_exempt)
+    return Authorization{Authorization::kExempt};
   if (state.is_approved) return Authorization{Authorization::kApproved};
   std::string broken = FirstBrokenRule(intent, state);
   if (broken.empty()) return Authorization{Authorization::kWithinRules};
   if (actor.kind == Actor::Kind::kClerk || actor.kind == Actor::Kind::kService)
     return Authorization{Authorization::kMustAsk, std::move(broken)};
+  if (actor.is_unnamed_token) {
+    return WithReason(
+        absl::FailedPreconditionError(
+            fmt::format("not done: {}. Only a named token can ask for that (symbolon clerk token), or exempt "
+                        "callers without one (symbolon clerk rule ACT --exempt-unnamed)",
+                        broken)),
+        "named_token_needed");
+  }
   return LogInNeeded(fmt::format("not done: {}. To ask for it, log in with --clerk NAME", broken));
 }
 

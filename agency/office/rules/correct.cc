@@ -112,27 +112,6 @@ std::vector<std::string_view> StaleLatinNames(const identity::Record& before, co
   return names;
 }
 
-SlotSet ChangedSlots(const HeldRecord& before, const HeldRecord& after) {
-  SlotSet changed;
-  for (const Slot& slot : before.record.type->slots) {
-    changed[slot.number] = slot.presence != identity::Presence::kDerived &&
-                           before.record.values[slot.number] != after.record.values[slot.number];
-  }
-  if (before.number != after.number) changed.set(before.record.type->key_slot);
-  return changed;
-}
-
-SlotSet SlotsSetBy(const std::vector<std::string>& settings, const HeldRecord& held) {
-  HeldRecord next{held.number, held.record};
-  SetAttributes(settings, next).IgnoreError();  // The values are set even if they make no good record.
-  SlotSet slots = ChangedSlots(held, next);
-  for (const std::string& setting : settings) {
-    const Slot* const slot = identity::FindSlot(*held.record.type, setting.substr(0, setting.find('=')));
-    if (slot != nullptr) slots.set(slot->number);
-  }
-  return slots;
-}
-
 absl::Status SetAttributes(const std::vector<std::string>& settings, HeldRecord& held) {
   ForgetFormerPassport(settings, held.record);
   for (const std::string& setting : settings) RETURN_IF_ERROR(SetAttribute(setting, held));

@@ -18,12 +18,6 @@ std::vector<std::string_view> LatinThatFollows(const identity::Record& record);
 std::vector<std::string_view> StaleLatinNames(const identity::Record& before, const identity::Record& after,
                                               const std::vector<std::string>& settings);
 
-// Returns the attributes that differ between two versions, except derived ones.
-SlotSet ChangedSlots(const HeldRecord& before, const HeldRecord& after);
-// Returns the attributes that SetAttributes would set in this record: those that the settings name, even if their value
-// stays, and those that change with them, such as the Latin form of a name.
-SlotSet SlotsSetBy(const std::vector<std::string>& settings, const HeldRecord& held);
-
 // Sets attributes as a person types them: "birth_date=2024-01-12", or "birth_place=" to remove one. Dates are YYYY-MM-DD. The
 // attributes that follow from others are computed again, also the Latin form of a name in Latin letters. InvalidArgument, with
 // the attribute and what to do, when the result is no good record.

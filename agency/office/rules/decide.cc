@@ -11,6 +11,7 @@
 #include "base/utf8.h"
 #include "office/model/by_hand.h"
 #include "office/rules/admit.h"
+#include "office/rules/adoption.h"
 #include "office/rules/correct.h"
 #include "office/rules/hold.h"
 #include "office/rules/jurisdiction.h"
@@ -162,6 +163,8 @@ absl::Status DecideReplacement(const RecordChange& change, ChangeState state, ui
           absl::InvalidArgumentError(fmt::format("{}: {}", slot->name, identity::ReasonSentence(reason))),
           identity::ReasonName(reason));
     }
+    decided.outcome.leftovers = LeftoversOfAdoption(held, next.record, change.settings);
+    if (next.is_adoption) RETURN_IF_ERROR(CheckNoLeftovers(decided.outcome.leftovers));
     if (next.number != held.number)
       RETURN_IF_ERROR(CheckNumberIsFree(next, std::move(state.with_new_number)));
     decided.outcome.warnings = WarningsOfCorrection(held.record, next.record, next.AsRegistered());

@@ -34,6 +34,8 @@ struct RecordChange {
   // The objections that an approval request overrides: its lines that begin with kOverrideLine.
   std::vector<std::string> overrides{};
   std::vector<std::string> accepted_doubts{};  // as in GivenRecord
+  std::optional<uint64_t> revision{};  // If set, the decision was made on this revision of the records.
+  std::optional<KeyedCall> call{};
 };
 
 struct ChangeOutcome {
@@ -44,6 +46,7 @@ struct ChangeOutcome {
   Causes changed_causes{};                      // the causes that the change adds or lifts
   std::vector<identity::Finding> warnings{};    // doubts that the correction has introduced
   std::vector<std::string_view> stale_latin{};  // Latin names that stay, although their originals change
+  std::vector<std::string_view> leftovers{};    // These would refuse it if it were an adoption (adoption.h).
   // The reissued record is a document that is checked by its machine-readable zone, so the old document stays valid.
   bool keeps_document_valid = false;
   std::vector<RecordProblem> of_admission{};  // its warnings, and the objections that the clerk overrides

@@ -20,6 +20,11 @@ bool MaySee(const Actor& actor, const HeldRecord& held) {
          (!actor.is_visiting && held.office.value_or(actor.office) == actor.office);
 }
 
+bool MayHandOutAnywhere(const Actor& actor, const OfficePolicy& policy) {
+  const bool is_token = actor.kind == Actor::Kind::kService || actor.is_unnamed_token;
+  return policy.prints_anywhere && (!is_token || actor.prints_anywhere);
+}
+
 absl::Status NoSuchRecord() {
   return absl::NotFoundError("the vault has no such record");
 }

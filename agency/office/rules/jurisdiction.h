@@ -47,4 +47,8 @@ inline std::string_view WithoutOffice(std::string_view number) {
   return number.substr(number.find(':') + 1);
 }
 
+// Tells whether the actor may print and export records outside their jurisdiction. A token needs a right for that, because
+// it could read every record by guessing attestation numbers.
+bool MayHandOutAnywhere(const Actor& actor, const OfficePolicy& policy);
+
 }  // namespace symbolon::office

@@ -100,6 +100,8 @@ struct ChangePlan {
   std::vector<ReadyRecord> ready{};
   uint64_t keep_until_ms = 0;
   InitialStatus initial_status = InitialStatus::kValid;
+  // It is stored with all parts but the new versions, which have their own.
+  std::optional<KeyedAct> keyed{};
 };
 
 // The ledger accepts all of `changes` or none. The vault then stores each entry of `statuses` that the ledger confirms.
@@ -137,6 +139,7 @@ struct IntendedPlan {
 struct RestrictionPlan {
   RecordId id{};
   bool is_restricted = true;
+  std::optional<KeyedAct> keyed{};
 };
 
 // Records the progress of publishing a table, or of undoing that publication.

@@ -83,7 +83,7 @@ absl::Status AnswerDuplicateCase(Registrar& registrar, Vault& vault, uint64_t id
       return absl::InvalidArgumentError("the survivor must be one of the " + one.evidence);
     const auto is_confirmed = [](const ChangeOutcome&, const identity::Record*) { return absl::OkStatus(); };
     RETURN_IF_ERROR(RevokeAsDuplicates(registrar, vault, {kept == one.record ? one.against : one.record},
-                                       *survivor, is_confirmed)
+                                       *survivor, /*revision=*/{}, is_confirmed)
                         .status());
   } else {
     RETURN_IF_ERROR(ReleaseWithheldTags(vault, one));

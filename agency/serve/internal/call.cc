@@ -1,10 +1,12 @@
 #include "serve/internal/call.h"
 
+#include <absl/cleanup/cleanup.h>
 #include <google/protobuf/io/coded_stream.h>
 #include <google/protobuf/io/zero_copy_stream_impl_lite.h>
 
 #include <utility>
 
+#include "base/sha256.h"
 #include "base/status_macros.h"
 #include "serve/internal/messages.h"
 
@@ -55,7 +57,11 @@ absl::Status Call::Once(std::string_view method, const Message& request, Message
     options_.warn("this service cannot store replies, so a repeated request would be carried out again");
     return work();
   }
+  const app::StoredReplies::Request keyed{key, shares_keys ? "" : actor_.stamp, std::string(method),
+                                          CanonicalBytes(request)};
   const auto answer = [&]() -> absl::StatusOr<Bytes> {
+    options_.keyed_call = {keyed.owner + '\n' + key, Sha256({keyed.method, "\n", keyed.bytes})};
+    const absl::Cleanup forget = [this] { options_.keyed_call.reset(); };
     RETURN_IF_ERROR(work());
     return reply.SerializeAsString();
   };
@@ -63,13 +69,10 @@ absl::Status Call::Once(std::string_view method, const Message& request, Message
     options_.warn(text);
     application_.options().note(text);
   };
-  ASSIGN_OR_RETURN(
-      const std::optional<Bytes> stored,
-      replies_->Once({key, shares_keys ? "" : actor_.stamp, std::string(method), CanonicalBytes(request)},
-                     answer, warn));
-  if (stored && !reply.ParseFromString(*stored)) return absl::DataLossError("the stored reply is damaged");
-  reply.GetReflection()->SetBool(&reply, reply.GetDescriptor()->FindFieldByName("repeated"),
-                                 stored.has_value());
+  ASSIGN_OR_RETURN(const std::optional<Bytes> stored, replies_->Once(keyed, answer, warn));
+  if (!stored) return absl::OkStatus();
+  if (!reply.ParseFromString(*stored)) return absl::DataLossError("the stored reply is damaged");
+  reply.GetReflection()->SetBool(&reply, reply.GetDescriptor()->FindFieldByName("repeated"), true);
   return absl::OkStatus();
 }
 

@@ -95,7 +95,12 @@ class ThreadedFront final : public GrpcFront {
       if (!caller.ok()) methods_.CountRefusal(caller.status().code());
       if (!caller.ok() && !Enter(kRefused)) continue;
       std::thread([this, caller, own = std::move(call)]() mutable {
-        if (caller.ok()) caller->has_gone = [&own] { return own->HasGone(); };
+        if (caller.ok()) {
+          caller->has_gone = [&own] { return own->HasGone(); };
+          caller->check_token = [&] {
+            return callers_.Identify(own->Header("authorization"), own->ClientCertificate()).status();
+          };
+        }
         caller.ok() ? AnswerCall(*own, *caller, methods_) : own->Finish(caller.status());
         own.reset();
         Leave(caller.ok() ? caller->id : kRefused);

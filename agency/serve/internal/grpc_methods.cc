@@ -113,6 +113,17 @@ absl::StatusOr<std::string> AnswerHealth(GrpcCall& call, const Methods& methods)
   return status.SerializeAsString();
 }
 
+// Removing its token also ends a stream that is idle.
+absl::StatusOr<Next> AwaitPaper(GrpcCall& call, const Caller& caller, pb::VerifyRequest& paper) {
+  Next next = Next::kNothingYet;
+  for (std::chrono::seconds idle{0}; next == Next::kNothingYet && idle < kStreamIdle;
+       idle += kNamedTokensReadEvery) {
+    next = call.Read(paper, kNamedTokensReadEvery);
+    RETURN_IF_ERROR(caller.check_token());
+  }
+  return next;
+}
+
 // Waits for one paper, and takes along those that are there already. So a single one is not delayed, and many share a question to
 // the node.
 absl::Status AnswerStream(GrpcCall& call, const Caller& caller, Methods& methods) {
@@ -125,9 +136,10 @@ absl::Status AnswerStream(GrpcCall& call, const Caller& caller, Methods& methods
     Next next = Next::kRequest;
     for (size_t bytes = 0;
          next == Next::kRequest && papers.papers_size() < kMaxItems && bytes < kMaxRequestBytes;) {
-      const std::chrono::seconds within = papers.papers().empty() ? kStreamIdle : std::chrono::seconds(0);
+      const bool is_first = papers.papers().empty();
       pb::VerifyRequest& paper = *papers.add_papers();
-      next = call.Read(paper, within);
+      ASSIGN_OR_RETURN(
+          next, is_first ? AwaitPaper(call, caller, paper) : call.Read(paper, std::chrono::seconds(0)));
       bytes += paper.ByteSizeLong();
       if (next != Next::kRequest) papers.mutable_papers()->RemoveLast();
     }

@@ -93,7 +93,8 @@ absl::StatusOr<Json> FieldsOf(const google::protobuf::Message& request) {
     const google::protobuf::FieldDescriptor& field = *request.GetDescriptor()->field(i);
     const std::string name(field.name());
     const Json value = given.value(std::string(field.json_name()), Json());
-    if (value.is_null() && field.has_presence() && field.real_containing_oneof() == nullptr)
+    if (value.is_null() && field.has_presence() && field.real_containing_oneof() == nullptr &&
+        name != "revision")
       return absl::InvalidArgumentError(name + " is missing");
     if (std::count(value.begin(), value.end(), "") > 0)
       return absl::InvalidArgumentError(name + " has an empty value");

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
@@ -85,6 +86,7 @@ absl::Status AddReports(Call& call, std::vector<pb::RecordReply*> records,
     office::RecordReport& report = reported.reports[i];
     records[i]->set_status(StatusFor(report.status));
     if (report.replaced_by) records[i]->set_replaced_by(report.replaced_by->value());
+    records[i]->set_revision(report.revision);
     records[i]->set_receipt(std::move(report.receipt));
     records[i]->set_code(std::move(report.code));
     records[i]->set_pdf(std::move(report.pdf));
@@ -99,10 +101,12 @@ absl::Status ChangeOnce(Call& call, const char* method, Operation change, const 
                         pb::RecordReply& reply) {
   ASSIGN_OR_RETURN(change.attestation.emplace_back(), NamedAttestation(request));
   change.repeatable = true;
+  if (request.has_revision()) change.revision = request.revision();
   call.Explain({request.ground(), request.reason()});
   return call.Once(method, request, reply, [&]() -> absl::Status {
     ASSIGN_OR_RETURN(const app::ChangeReply changed, call.Run(change));
     FillOutcome({changed.attestation_number, changed.is_new}, reply);
+    reply.set_repeated(changed.repeated.has_value());
     if (changed.causes) reply.mutable_causes()->Add(changed.causes->begin(), changed.causes->end());
     if (changed.warnings) FillProblems(*changed.warnings, *reply.mutable_warnings());
     return absl::OkStatus();
@@ -127,6 +131,7 @@ absl::Status RegistrarCalls::Publish(Call& call, const pb::PublishRequest& reque
     ASSIGN_OR_RETURN(const auto published, call.Run(app::PublishRecords{{record}, options_.keep_years}));
     if (!published.outcomes[0].refusals.empty()) return ErrorFor(published.outcomes[0]);
     FillOutcome(published.outcomes[0], reply);
+    reply.set_repeated(published.outcomes[0].is_repeated);
     return absl::OkStatus();
   };
   RETURN_IF_ERROR(call.Once("Publish", request, reply, publish));
@@ -151,6 +156,7 @@ absl::Status RegistrarCalls::PublishMany(Call& call, const pb::PublishManyReques
     ASSIGN_OR_RETURN(const auto published, call.Run(many));
     for (const office::RecordOutcome& outcome : published.outcomes)
       FillOutcome(outcome, *reply.add_records());
+    reply.set_repeated(std::ranges::any_of(published.outcomes, &office::RecordOutcome::is_repeated));
     return absl::OkStatus();
   };
   RETURN_IF_ERROR(call.Once("PublishMany", request, reply, publish));

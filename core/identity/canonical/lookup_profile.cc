@@ -162,6 +162,14 @@ std::vector<Bytes> LookupInputs(const LookupProfile& profile, const Record& reco
 }
 
 std::vector<Bytes> LookupQuestions(const LookupProfile& profile, const Record& person) {
+  // A single name stands as the family name. But a child who knows no family name may be registered with one.
+  if (profile.name == "parents" && person.Get("given_name_latin").empty()) {
+    return InputsOfForms(
+        profile, [&](std::string_view name) { return person.Get(name); },
+        [](ByteView single, ByteView none) {
+          return single.empty() ? std::vector{Bytes(none)} : std::vector{Bytes(single), Bytes(none)};
+        });
+  }
   const bool is_heard = profile.fields[0] == "heard_name";
   if (!is_heard && profile.fields[0] != "family_names") return LookupInputs(profile, person);
   return InputsOfForms(

@@ -222,32 +222,36 @@ void Deduplicate(World& world) {
   world.Check();
 }
 
-// A request to revoke a record waits while that record changes. It is about whichever version the record has by then.
+void SendWhatWaits(World& world, Entry& entry) {
+  world.Do(About(entry), app::ListTasks{{.send = true}});
+}
+
+// A request to revoke a record waits while a clerk acts on that record. It lapses, unless that act has changed nothing.
 void RevokeAfterWaiting(World& world, Entry& entry) {
   Site& site = world.sites[entry.site];
-  site.clock_error_ms = 0;  // A request lapses if the clock jumps.
-  const auto as = [&](const char* clerk, const auto& request) {
-    return site.application().Call(site.Clerk(clerk, entry.office), request);
-  };
   auto revocation = RequestFor<app::RevokeRecords>(world, entry);
   revocation.yes = true;
-  const absl::Status asked = as("asker", revocation).status();
-  Demand(ReasonOf(asked) == "approval_needed", "a change lacks its approval; " + asked.ToString());
-  const uint64_t number = Must(as("approver", app::ListRequests())).requests.back().request;
-  world.Trace(fmt::format("request {} to revoke the {} waits", number, entry.Title()));
-  world.OneOf(std::array{Correct, Reissue, Suspend, Erase})(world, entry);
+  const uint64_t number = AskForApproval(world, entry, [&](const app::Principal& asker) {
+    return site.application().Call(asker, revocation).status();
+  });
+  const bool was_good = world.judge.Surely(entry, &Fate::IsGood);
+  world.OneOf(std::array{Correct, Reissue, Suspend, Erase, SendWhatWaits})(world, entry);
   world.Check();
   world.Meet(Hazard::kWaitingRequest);
+  const bool is_good = world.judge.Surely(entry, &Fate::IsGood);
+  if (world.AttestationOf(entry) != revocation.attestation[0] || (was_good && !is_good))
+    return DemandLapse(world, entry, number);
 
-  const auto requests = Must(as("approver", app::ListRequests())).requests;
+  const app::Principal approver = site.Clerk("approver", entry.office);
+  const auto requests = Must(site.application().Call(approver, app::ListRequests())).requests;
   const bool waits = std::ranges::count(requests, number, &app::RequestView::request) > 0;
-  Demand(waits || !world.IsLive(entry), "a request is dropped while its record lives; " + entry.Title());
+  Demand(waits || !is_good, "a request is dropped although its record is unchanged; " + entry.Title());
   Scene scene = About(entry);
   scene.by_approver = true;
   if (waits && !world.OneIn(4))
     world.judge.Note(entry, Granted(world, entry, world.Do(scene, app::ApproveRequest{number, true})),
                      EndWithoutGround);
-  as("approver", app::RejectRequest{number}).IgnoreError();  // if it still waits
+  site.application().Call(approver, app::RejectRequest{number}).IgnoreError();  // if it still waits
 }
 
 // From now on, all steps in this vault are taken by clerks.
@@ -257,10 +261,6 @@ void DemandApprovals(World& world, Entry& entry) {
   for (const char* const act : {"revoke", "reinstate", "correct"}) Must(site.Ask(app::SetApprovalRule{act}));
   site.settings.needs_approvals = true;
   (world.IsLive(entry) && !world.OneIn(4) ? RevokeAfterWaiting : Correct)(world, entry);
-}
-
-void SendWhatWaits(World& world, Entry& entry) {
-  world.Do(About(entry), app::ListTasks{{.send = true}});
 }
 
 }  // namespace

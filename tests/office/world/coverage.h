@@ -23,6 +23,9 @@ enum class Hazard : uint8_t {
   kLateNotice,
   kDueNotice,
   kRevokedDeath,
+  kLateRetry,
+  kLateApproval,
+  kOldCopy,
 };
 inline constexpr std::array kHazardNames = {"a theft",
                                             "a refusal for a wrong clock",
@@ -31,7 +34,10 @@ inline constexpr std::array kHazardNames = {"a theft",
                                             "a dry run",
                                             "a late or repeated notice",
                                             "a notice that must have arrived",
-                                            "a confirmed death that is revoked"};
+                                            "a confirmed death that is revoked",
+                                            "a late retry",
+                                            "a late approval",
+                                            "an old copy of a vault"};
 
 struct Coverage {
   using Pair = std::pair<std::string, std::string>;

@@ -56,25 +56,6 @@ Values NeighbourAs(int neighbour) {
           {"birth_date", fmt::format("{}-05-{}", 1960 + 3 * neighbour, 13 + neighbour)}};
 }
 
-std::string ZoneOf(const Values& row) {
-  const auto checked = [](const std::string& text) { return text + identity::MrzCheckDigit(text); };
-  std::string born = row.at("birth_date").substr(2);
-  std::erase(born, '-');
-  std::string names = absl::AsciiStrToUpper(row.at("family_name") + "<<" + row.at("given_name"));
-  std::ranges::replace(names, ' ', '<');
-  const std::string number = checked(row.at("document_number")),
-                    rest = checked("330101") + checked(std::string(14, '<'));
-  if (row.at("mrz_format") == "td1") {
-    const std::string upper = number + std::string(15, '<'), expiry = checked("330101"), unused(11, '<');
-    return fmt::format("I<{}{}{}{}{}{}{}{}{:<<30}", row.at("issuing_state"), upper, checked(born),
-                       row.at("sex"), expiry, row.at("nationality"), unused,
-                       identity::MrzCheckDigit(upper + checked(born) + expiry + unused), names);
-  }
-  return fmt::format("P<{}{:<<39}{}{}{}{}{}{}", row.at("issuing_state"), names, number, row.at("nationality"),
-                     checked(born), row.at("sex"), rest,
-                     identity::MrzCheckDigit(number + checked(born) + rest));
-}
-
 void AddDocument(const Entry& entry, Values& row) {
   if (entry.SuggestsRefugee()) row["nationality"] = "XXB";
   row["document_number"].insert(0, "C74210");
@@ -115,6 +96,25 @@ void AddEvent(const Entry& entry, bool with_year, Values& row) {
 }
 
 }  // namespace
+
+std::string ZoneOf(const Values& row) {
+  const auto checked = [](const std::string& text) { return text + identity::MrzCheckDigit(text); };
+  std::string born = row.at("birth_date").substr(2);
+  std::erase(born, '-');
+  std::string names = absl::AsciiStrToUpper(row.at("family_name") + "<<" + row.at("given_name"));
+  std::ranges::replace(names, ' ', '<');
+  const std::string number = checked(row.at("document_number")),
+                    rest = checked("330101") + checked(std::string(14, '<'));
+  if (row.at("mrz_format") == "td1") {
+    const std::string upper = number + std::string(15, '<'), expiry = checked("330101"), unused(11, '<');
+    return fmt::format("I<{}{}{}{}{}{}{}{}{:<<30}", row.at("issuing_state"), upper, checked(born),
+                       row.at("sex"), expiry, row.at("nationality"), unused,
+                       identity::MrzCheckDigit(upper + checked(born) + expiry + unused), names);
+  }
+  return fmt::format("P<{}{:<<39}{}{}{}{}{}{}", row.at("issuing_state"), names, number, row.at("nationality"),
+                     checked(born), row.at("sex"), rest,
+                     identity::MrzCheckDigit(number + checked(born) + rest));
+}
 
 std::string Entry::Type() const {
   return kKinds[static_cast<int>(kind)].type;

@@ -66,6 +66,8 @@ struct Entry {
 std::vector<Entry> AllEntries(bool with_visas);
 // Returns the row without its empty cells.
 Values FilledIn(Values row);
+// Returns the machine-readable zone of a travel document's row.
+std::string ZoneOf(const Values& row);
 
 // Each row names its entry and edition in an attribute that no rule looks at.
 struct Mark {

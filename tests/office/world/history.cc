@@ -19,7 +19,7 @@ const std::vector<Step>& AllSteps() {
   static const auto steps = [] {
     std::vector<Step> all;
     for (const auto& some : {SourceSteps(), ClerkSteps(), NoticeSteps(), VaultSteps(), RivalSteps(),
-                             ServerSteps(), TheftSteps()})
+                             ServerSteps(), TheftSteps(), LateSteps()})
       all.insert(all.end(), some.begin(), some.end());
     return all;
   }();

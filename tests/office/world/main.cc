@@ -14,6 +14,7 @@
 #include "tests/office/world/guarantees/history.h"
 #include "tests/office/world/history.h"
 #include "tests/office/world/stage.h"
+#include "tests/office/world/sweep/retries.h"
 #include "tests/office/world/sweep/sweep.h"
 
 namespace symbolon::world {
@@ -34,6 +35,7 @@ bool PlayFixed(const std::string& name) {
   int played = 0, failed = 0;
   std::vector<FixedHistory> all = Regressions();
   all.push_back({"quiet_year", ASingleRegisterHasAQuietYear});
+  all.push_back({"late_retries", SweepLateRetries});
   for (const FixedHistory& history : all) {
     if (!name.empty() && name != history.name) continue;
     std::string trace;

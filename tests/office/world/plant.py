@@ -143,7 +143,7 @@ FAULTS = {
         unit('DeathRules.UndoingLiftsNoOtherCause'),
     ),
     'a late protection status is missed': Fault(
-        'office/notices/outbox.cc', r'if \(!is_protected\) return false', 'if (true) return false',
+        'office/notices/outbox.cc', r'if \(may_leave\) return false', 'if (true) return false',
         world('lost protection: a notice has arrived'),
     ),
     "the limit forgets a day's earlier runs": Fault(

@@ -293,12 +293,15 @@ void AddByService(World& world) {
 void DropIntoFolder(World& world) {
   Entry& entry = DrawAny(world);
   const Site& site = world.sites[entry.site];
-  const std::string status = world.OneOf(std::array{"valid", "valid", "suspended", "revoked"});
+  std::string status = world.OneOf(std::array{"valid", "valid", "suspended", "revoked"});
+  // A folder only suspends a cancelled record, so the judge must know whether there is one.
+  const bool is_live = world.IsLive(entry);
+  if (status == "revoked" && !is_live && world.border.Newest(entry) != nullptr) status = "suspended";
   const auto folder = Must(office::WatchedFolder::Open(
       {site.folder / "watched", WriteMapping(world, entry, site.settings.numbers_have_year)}));
   const std::string file = site.folder / "watched/publishing/table.csv";
   std::filesystem::rename(WriteTable(world, {&entry}, {status}), file);
-  const ExpectedRow row(world, entry, status, {});
+  const ExpectedRow row(world, entry, status == "revoked" && is_live ? "suspended" : status, {});
   Scene scene = About(entry, status);
   scene.by_connector = true;
   const auto result = world.Do(scene, app::PublishWatchedFile{*folder, file});

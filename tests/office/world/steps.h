@@ -18,6 +18,7 @@ std::vector<Step> NoticeSteps();
 std::vector<Step> VaultSteps();
 std::vector<Step> ServerSteps();
 std::vector<Step> TheftSteps();
+std::vector<Step> LateSteps();
 
 // These are a clerk's decisions. They leave it to their caller to have the world checked.
 void Suspend(World& world, Entry& entry);
@@ -25,6 +26,12 @@ void Revoke(World& world, Entry& entry);
 void Erase(World& world, Entry& entry);
 // Tells the judge of a clerk's revocation without a ground.
 void EndWithoutGround(Fate& fate);
+
+// Returns the number of the request that `ask` makes for the first clerk.
+uint64_t AskForApproval(World& world, const Entry& entry,
+                        const std::function<absl::Status(const app::Principal&)>& ask);
+// The request's record has changed. So its approval must fail, and it must be its author's task.
+void DemandLapse(World& world, Entry& entry, uint64_t request);
 
 void BackUp(World& world, int at);
 // Restores the site's last backup, and revokes what that lacks.

@@ -144,7 +144,7 @@ function Desk() {
               {me.user.office && ' · '}
               <bdi>{me.user.office?.name}</bdi>
             </span>
-            <button type="button" onClick={leaveDesk}>
+            <button type="button" onClick={() => leaveDesk().catch(setError)}>
               {t('login.out')}
             </button>
           </span>

@@ -2,7 +2,7 @@
 import { giveUpUnsaved } from './parts/unsaved';
 import { BadFile } from './parts/bad_file';
 import type { WordedSection } from './parts/host';
-import { FIRST_ADDRESS } from './words';
+import { FIRST_ADDRESS, t } from './words';
 
 export { saveAs } from './parts/save';
 
@@ -133,12 +133,19 @@ async function post(path: string, body: BodyInit): Promise<Response> {
 
 let isLeaving = false;
 
-/** Nothing that one clerk has seen stays in the page for the next. `last` may return an address to go to. Without it, the session has ended by itself. */
+/**
+ * Nothing that one clerk has seen stays in the page for the next. `last` may return an address to go to. If it fails, the page
+ * stays. Without `last`, the session has ended by itself.
+ */
 async function leave(last?: () => Promise<string | void>): Promise<void> {
   if (isLeaving) return;
   isLeaving = true;
   document.body.style.display = 'none';
-  const address = await last?.().catch(() => {});
+  const address = await last?.().catch(() => {
+    isLeaving = false;
+    document.body.style.display = '';
+    throw new DeskError(t('login.out_failed'));
+  });
   sessionStorage.clear();
   if (!last) sessionStorage.setItem(ENDED, 'yes');
   history.replaceState(null, '', last ? '/' : '/' + location.hash.split('/')[0]);

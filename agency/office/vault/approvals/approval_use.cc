@@ -9,6 +9,7 @@
 #include "office/vault/approvals/request_endings.h"
 #include "office/vault/base/vault_storage.h"
 #include "office/vault/staff/drafts.h"
+#include "office/vault/staff/keyed_acts.h"
 
 namespace symbolon::office {
 namespace {
@@ -29,6 +30,7 @@ absl::Status UseUpApproval(VaultWithLog& vault, uint64_t request) {
         absl::FailedPreconditionError(fmt::format(
             "not done: request {} was rejected or carried out by somebody else just now", request)),
         "no_such_request");
+  RETURN_IF_ERROR(KeyedActs(vault).NoteCarriedOut(request));
   RETURN_IF_ERROR(DestroyDraftOfRequest(database, request));
   return DeleteRequest(database, request);
 }

@@ -26,6 +26,7 @@
 #include "office/vault/offices/offices.h"
 #include "office/vault/sources/publications.h"
 #include "office/vault/staff/drafts.h"
+#include "office/vault/staff/keyed_acts.h"
 #include "office/vault/staff/staff.h"
 
 namespace symbolon::office {
@@ -52,33 +53,43 @@ bool HaveOneSubject(const Intent& one, const Intent& other) {
 Approvals::Approvals(VaultWithSearch& vault, uint64_t now_ms)
     : vault_(vault), database_(vault.storage().database()), now_ms_(now_ms) {}
 
-absl::StatusOr<ApprovalRules> Approvals::Rules() {
+absl::StatusOr<StoredRules> Approvals::AllRules() {
   ASSIGN_OR_RETURN(const Bytes plain, vault_.storage().SealedSetting("rules", VaultKey::Sealed::kRules));
-  if (plain.empty()) return ApprovalRules();
+  if (plain.empty()) return StoredRules();
   Reader in(plain, "rules of the vault");
-  ApprovalRules rules = ReadCounts(in);
+  StoredRules rules{ReadCounts(in)};
+  if (in.ok() && in.remaining() > 0) rules.exempting_unnamed = ReadCounts(in);
   RETURN_IF_ERROR(in.ExpectEnd());
   return rules;
 }
 
-absl::Status Approvals::SetRule(Act act, std::optional<uint64_t> above) {
+absl::StatusOr<ApprovalRules> Approvals::Rules() {
+  ASSIGN_OR_RETURN(StoredRules rules, AllRules());
+  if (vault_.log().actor().is_unnamed_token)
+    std::erase_if(rules.all, [&](const auto& rule) { return rules.exempting_unnamed.contains(rule.first); });
+  return std::move(rules.all);
+}
+
+absl::Status Approvals::SetRule(Act act, std::optional<uint64_t> above, bool exempts_unnamed) {
   if (!MayNeedApproval(act)) return absl::InvalidArgumentError("no approval can be demanded for this act");
   RETURN_IF_ERROR(CheckIsStateWide(vault_.log().actor()));
   ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
   ASSIGN_OR_RETURN(const std::vector<Actor> staff, Staff(vault_).List());
   if (above && std::ranges::count(staff, Actor::Kind::kClerk, &Actor::kind) < 2)
     return absl::FailedPreconditionError("an approval takes two clerks: add them first (symbolon clerk add)");
-  ASSIGN_OR_RETURN(ApprovalRules rules, Rules());
-  rules.erase(act);
-  if (above) rules[act] = *above;
+  ASSIGN_OR_RETURN(StoredRules rules, AllRules());
+  rules.all.erase(act);
+  rules.exempting_unnamed.erase(act);
+  if (above) rules.all[act] = *above;
+  if (above && exempts_unnamed) rules.exempting_unnamed[act] = *above;
   if (above && act == Act::kUnrestrict) RETURN_IF_ERROR(RefuseOlderPrograms(database_));
   Writer out;
-  WriteCounts(out, rules);
+  WriteCounts(out, rules.all);
+  if (!rules.exempting_unnamed.empty()) WriteCounts(out, rules.exempting_unnamed);
   RETURN_IF_ERROR(vault_.storage().SetSealedSetting("rules", VaultKey::Sealed::kRules, out.bytes()));
-  RETURN_IF_ERROR(vault_.log().Add(
-      {Act::kSetRule,
-       {},
-       above ? fmt::format("{} above {}", ActName(act), *above) : fmt::format("{} off", ActName(act))}));
+  const std::string rule =
+      above ? fmt::format("above {}{}", *above, exempts_unnamed ? ", except for unnamed tokens" : "") : "off";
+  RETURN_IF_ERROR(vault_.log().Add({Act::kSetRule, {}, fmt::format("{} {}", ActName(act), rule)}));
   return transaction.Commit();
 }
 
@@ -120,7 +131,7 @@ absl::StatusOr<bool> Approvals::CheckRecords(const Intent& intent) {
     if (absl::Status may = vault_.records().CheckMayChange(id);
         ReasonOf(may) != kReasonOtherOffice || !hands_out) {
       RETURN_IF_ERROR(may);
-    } else if (!policy.prints_anywhere) {
+    } else if (!MayHandOutAnywhere(vault_.log().actor(), policy)) {
       return OutsideJurisdiction("hand it out");
     }
     if (is_restricted || vault_.log().office() == kWholeAgency) continue;
@@ -220,7 +231,7 @@ absl::Status Approvals::DeleteIfResumed(const ApprovalRequest& request, const In
   return is_begun ? Delete(request.number) : absl::OkStatus();
 }
 
-absl::Status Approvals::Permit(const Intent& wanted) {
+absl::Status Approvals::Permit(const Intent& wanted, std::optional<KeyedAct> keyed) {
   OfficeLog& log = vault_.log();
   log.SetApproval("", 0);
   // The clerk may have been removed while the command waited for its turn.
@@ -282,6 +293,10 @@ absl::Status Approvals::Permit(const Intent& wanted) {
   if (number == 0) {
     RETURN_IF_ERROR(CheckOneRecordIsKept(vault_, intent, log.why(), all));
     ASSIGN_OR_RETURN(number, Ask(intent, all, broken));
+  }
+  if (keyed && intent.is_whole) {
+    const bool makes_version = intent.act == Act::kCorrect || intent.act == Act::kReissue;
+    RETURN_IF_ERROR(KeyedActs(vault_).AddAsked(*keyed, number, makes_version));
   }
   RETURN_IF_ERROR(transaction.Commit());
   return WithReason(

@@ -19,22 +19,30 @@
 
 namespace symbolon::office {
 
+struct StoredRules {
+  ApprovalRules all{};
+  ApprovalRules
+      exempting_unnamed{};  // These of them do not bind the service's callers without a named token.
+};
+
 class Approvals {
  public:
   Approvals(VaultWithSearch& vault, uint64_t now_ms);
 
+  absl::StatusOr<StoredRules> AllRules();
+  // Returns the rules without those that exempt the actor.
   absl::StatusOr<ApprovalRules> Rules();
   // Requires approval when `act` affects more than `above` records, or removes the rule if `above` is empty. Setting
   // a rule fails with FailedPrecondition if there are fewer than two clerks.
-  absl::Status SetRule(Act act, std::optional<uint64_t> above);
+  absl::Status SetRule(Act act, std::optional<uint64_t> above, bool exempts_unnamed = false);
 
   // Succeeds if the rules allow the intended action, or a clerk has approved it. The log's author then has the approver and the request,
   // which the caller must use up (approval_use.h). Otherwise the call stores a request and fails with
-  // `approval_needed`, or fails with `login_needed` if the actor cannot make requests. Connectors (automatic
+  // `approval_needed`, or fails with `login_needed` or `named_token_needed` if the actor cannot make requests. Connectors (automatic
   // importers) need no approval. Nobody may change records outside their jurisdiction, which is their office and the
   // offices below it. A request to revoke a duplicate fails with `request_waits` if other requests revoke every
-  // record that could be kept.
-  absl::Status Permit(const Intent& wanted);
+  // record that could be kept. `keyed` is stored with a request that its approver will carry out.
+  absl::Status Permit(const Intent& wanted, std::optional<KeyedAct> keyed = {});
   // Tells whether the actor has an approval that covers this run of a table. It changes nothing.
   absl::StatusOr<bool> CoverTable(const Intent& intent);
 
@@ -44,10 +52,6 @@ class Approvals {
   absl::Status Delete(uint64_t number);
   // Ends a request that can no longer be carried out, unless it has ended already. `why` is as in LapsedRequest.
   absl::Status Lapse(uint64_t number, std::string_view why);
-  // Call this in the transaction that destroys the values of replaced versions, before it does so. A request of any
-  // office to correct one of them lapses if the next version has changed a value that it would set. Otherwise it is
-  // stored for the next version.
-  absl::Status CarryOver(const std::vector<RecordId>& replaced);
 
   // Lists the requests, the oldest first. This and the following functions see only the actor's jurisdiction.
   absl::StatusOr<std::vector<ApprovalRequest>> Requests(size_t most = SIZE_MAX);

@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "base/status_macros.h"
-#include "office/rules/correct.h"
 #include "office/vault/approvals/approvers.h"
 #include "office/vault/approvals/duplicate_requests.h"
 #include "office/vault/approvals/outdated_requests.h"
@@ -42,32 +41,18 @@ bool HasManyKinds(const Intent& intent) {
   return intent.act == Act::kPublish || intent.act == Act::kUndo;
 }
 
+// Of the requests that are bound to a revision, this concerns only those for a suspension.
 Fate FateAfterRevocation(const Intent& intent, const ApprovalRequest& request) {
-  const Intent& asked = request.intent;
-  if (!asked.is_whole) return IsBoundToVersions(request) ? Fate::kLapses : Fate::kStays;
-  if (asked.act == Act::kErase) return Fate::kStays;
-  const bool has_ground =
-      (asked.act == Act::kRevoke || asked.act == Act::kSuspend) && !request.why.ground.empty();
-  if (has_ground && intent.act == Act::kPublish) return Fate::kStays;
-  // A birth can still be revoked for fraud.
-  return asked.act == Act::kRevoke && request.why.ground == "fraud" ? Fate::kMayLapse : Fate::kLapses;
-}
-
-absl::StatusOr<Fate> FateAfterCorrection(VaultWithSearch& vault, const Intent& intent, const Intent& asked) {
-  if (!IsCorrectionOfOne(asked)) return Fate::kStays;
-  if (!intent.is_whole) return Fate::kMayLapse;
-  ASSIGN_OR_RETURN(const HeldRecord held, vault.records().Record(intent.records.First(1)[0]));
-  HeldRecord next{held.number, held.record};
-  SetAttributes(SettingsOf(intent), next).IgnoreError();  // Then the act itself will fail.
-  const SlotSet to_set = SlotsSetBy(SettingsOf(asked), held) | SlotsSetBy(SettingsOf(asked), next);
-  return (ChangedSlots(held, next) & to_set).any() ? Fate::kLapses : Fate::kStays;
+  if (!request.intent.is_whole) return IsBoundToVersions(request) ? Fate::kLapses : Fate::kStays;
+  return !request.why.ground.empty() && intent.act == Act::kPublish ? Fate::kStays : Fate::kLapses;
 }
 
 // `request` is about one of the intent's records.
-absl::StatusOr<Fate> FateOfRecordsRequest(VaultWithSearch& vault, const Intent& intent, const Why& why,
-                                          const ApprovalRequest& request) {
+Fate FateOfRecordsRequest(const Intent& intent, const Why& why, const ApprovalRequest& request) {
   const Intent& asked = request.intent;
   if (intent.act == Act::kRestrict || intent.act == Act::kErase) return Fate::kLapses;
+  if (IsBoundToRevision(asked) && (asked.act != Act::kSuspend || Counts(intent, Act::kReinstate)))
+    return Fate::kLapses;
   if ((Counts(intent, Act::kCorrect) || Counts(intent, Act::kReissue)) && IsBoundToVersions(request))
     return Fate::kLapses;
   const bool changes_causes =
@@ -78,9 +63,7 @@ absl::StatusOr<Fate> FateOfRecordsRequest(VaultWithSearch& vault, const Intent& 
       Cause::OfGround(why.ground, ReferenceOf(intent)) ==
           Cause::OfGround(request.why.ground, ReferenceOf(asked)))
     return Fate::kLapses;
-  const Fate if_revoked = Counts(intent, Act::kRevoke) ? FateAfterRevocation(intent, request) : Fate::kStays;
-  if (if_revoked != Fate::kStays || !Counts(intent, Act::kCorrect)) return if_revoked;
-  return FateAfterCorrection(vault, intent, asked);
+  return Counts(intent, Act::kRevoke) ? FateAfterRevocation(intent, request) : Fate::kStays;
 }
 
 absl::StatusOr<Fate> FateOf(VaultWithSearch& vault, const Intent& intent, const Why& why,
@@ -89,7 +72,7 @@ absl::StatusOr<Fate> FateOf(VaultWithSearch& vault, const Intent& intent, const 
   const Intent& asked = request.intent;
   const std::vector<RecordId> ids = asked.records.First(kMostLookedAt);
   const bool is_about = HasAny(intent.records, ids) || HasAny(asked.records, intent.records.First(1));
-  ASSIGN_OR_RETURN(Fate fate, is_about ? FateOfRecordsRequest(vault, intent, why, request) : Fate::kStays);
+  Fate fate = is_about ? FateOfRecordsRequest(intent, why, request) : Fate::kStays;
   ASSIGN_OR_RETURN(const std::vector<RecordId> survivors, SurvivorsIn(vault, asked));
   const bool has_survivor = HasAny(intent.records, survivors);
   const auto counts = [&](Act act) { return Counts(intent, act); };
@@ -99,7 +82,8 @@ absl::StatusOr<Fate> FateOf(VaultWithSearch& vault, const Intent& intent, const 
   const bool may_close_case = !survivors.empty() && (is_about || has_survivor) && counts(Act::kSuspend);
   const bool may_inherit =
       HasAny(asked.records, heirs) &&
-      (intent.is_restricted || (counts(Act::kSuspend) && Counts(asked, Act::kReinstate)));
+      (intent.is_restricted ||
+       (counts(Act::kSuspend) && (Counts(asked, Act::kReinstate) || IsBoundToRevision(asked))));
   if (may_close_case || may_inherit) fate = std::max(fate, Fate::kMayLapse);
   return HasManyKinds(intent) ? std::min(fate, Fate::kMayLapse) : fate;
 }
@@ -108,7 +92,7 @@ absl::Status AskAboutFates(VaultWithSearch& vault,
                            absl::FunctionRef<absl::StatusOr<Fate>(const ApprovalRequest&)> fate_of) {
   const Author& author = vault.log().author();
   if (author.lapse_guard == nullptr) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const std::vector<uint64_t> moved, RequestsAboutEndedVersions(vault));
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> moved, RequestsAboutChangedRecords(vault));
   ASSIGN_OR_RETURN(std::vector<ApprovalRequest> all, StoredRequests(vault));
   std::vector<EndangeredRequest> endangered;
   for (ApprovalRequest& request : all) {

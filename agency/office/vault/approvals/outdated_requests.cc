@@ -1,14 +1,12 @@
 #include "office/vault/approvals/outdated_requests.h"
 
-#include <absl/strings/str_split.h>
-
 #include <algorithm>
 #include <utility>
 
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "office/rules/correct.h"
+#include "office/vault/approvals/approval_use.h"
 #include "office/vault/approvals/approvals.h"
 #include "office/vault/approvals/duplicate_requests.h"
 #include "office/vault/approvals/request_encoding.h"
@@ -50,47 +48,11 @@ absl::StatusOr<bool> IsStale(VaultWithSearch& vault, const ApprovalRequest& requ
   return false;
 }
 
-// The line of a table names the attributes that any of its rows has changed, and a line of release 0.3.0 names none. So
-// this may return too many, but never too few.
-absl::StatusOr<SlotSet> SlotsLoggedAsChanged(VaultWithSearch& vault, const identity::RecordType& type,
-                                             RecordId replaced) {
-  ASSIGN_OR_RETURN(const LoggedActs::Lines corrections, LoggedActs(vault, Act::kCorrect).About(replaced));
-  SlotSet changed;
-  for (const LoggedAct& line : corrections) {
-    if (!line.records.Has(replaced)) continue;
-    if (line.detail.empty()) return SlotSet().set();
-    const std::vector<std::string> names = absl::StrSplit(line.detail, ", ");
-    for (const identity::Slot& slot : type.slots) {
-      if (std::ranges::count(names, slot.name) > 0) changed.set(slot.number);
-    }
-  }
-  return changed;
-}
-
-// Every version counts, also if a later one has put the value back. A replaced version loses its values, so only the log
-// tells what has changed if Approvals::CarryOver has not seen them. That happens if an older release replaces it.
-absl::StatusOr<bool> HasChangedSince(VaultWithSearch& vault, RecordId asked,
-                                     const std::vector<std::string>& settings) {
-  ASSIGN_OR_RETURN(RecordId id, vault.records().NewestVersionOf(asked));
-  if (id == asked) return false;
-  absl::StatusOr<HeldRecord> later = vault.records().Record(id);
-  if (absl::IsNotFound(later.status())) return false;  // An erased record has its own reason.
-  RETURN_IF_ERROR(later.status());
-  const identity::RecordType& type = *later->record.type;
-  SlotSet to_set = SlotsSetBy(settings, *later), changed;
-  while (id != asked) {
-    ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
-    id = version.replaces.value_or(asked);
-    absl::StatusOr<HeldRecord> earlier = vault.records().Record(id);
-    if (!absl::IsNotFound(earlier.status())) RETURN_IF_ERROR(earlier.status());
-    if (earlier.ok()) to_set |= SlotsSetBy(settings, *earlier);
-    ASSIGN_OR_RETURN(const SlotSet of_step, earlier.ok() && later.ok()
-                                                ? ChangedSlots(*earlier, *later)
-                                                : SlotsLoggedAsChanged(vault, type, id));
-    changed |= of_step;
-    later = std::move(earlier);
-  }
-  return (to_set & changed).any();
+// A request that its author must finish takes several transactions, whose own acts must not end it.
+absl::StatusOr<bool> IsOutdated(VaultWithSearch& vault, const ApprovalRequest& request, const Revision& now) {
+  if (!now.Outdates(request.intent.act, request.number)) return false;
+  ASSIGN_OR_RETURN(const bool is_begun, IsBegun(vault, request.number));
+  return !is_begun;
 }
 
 bool MayAnswerCase(const Intent& intent) {
@@ -116,8 +78,18 @@ absl::StatusOr<bool> HasLostItsVersions(VaultWithSearch& vault, const Intent& in
   return false;
 }
 
-bool IsCorrectionOfOne(const Intent& intent) {
-  return intent.is_whole && intent.act == Act::kCorrect && intent.records.count() == 1;
+bool IsBoundToRevision(const Intent& intent) {
+  constexpr Act kActs[] = {Act::kRevoke, Act::kSuspend, Act::kReinstate, Act::kUnrestrict};
+  return intent.is_whole || std::ranges::count(kActs, intent.act) > 0;
+}
+
+absl::StatusOr<Revision> RevisionOf(VaultWithSearch& vault, const std::vector<RecordId>& ids) {
+  std::vector<RecordId> all;
+  for (const RecordId id : ids) {
+    ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault.records().AllVersions(id));
+    all.insert(all.end(), versions.begin(), versions.end());
+  }
+  return NewestRevision(vault.storage().database(), all);
 }
 
 // The content begins with the hash of the file. A form and a case have zeros there.
@@ -128,14 +100,18 @@ bool IsApprovedTable(const ApprovalRequest& request) {
 
 absl::StatusOr<std::string_view> WhyOvertaken(VaultWithSearch& vault, const ApprovalRequest& request) {
   const Intent& intent = request.intent;
-  if (!IsCorrectionOfOne(intent)) return "";
-  const RecordId asked = intent.records.First(1)[0];
-  ASSIGN_OR_RETURN(const bool has_changed, HasChangedSince(vault, asked, SettingsOf(intent)));
-  return has_changed ? "values_changed" : "";
+  if (!IsBoundToRevision(intent)) return "";
+  ASSIGN_OR_RETURN(const Revision now, RevisionOf(vault, intent.records.First(SIZE_MAX)));
+  ASSIGN_OR_RETURN(const bool is_outdated, IsOutdated(vault, request, now));
+  if (!is_outdated) return "";
+  ASSIGN_OR_RETURN(const std::vector<LogLine> lines, vault.log().Read(now.changed, now.changed));
+  const std::optional<Act> last = ActNamed(lines[0].act);
+  if (last == Act::kCorrect && intent.is_whole) return "values_changed";
+  return last == Act::kRevoke || last == Act::kErase ? "record_ended" : "record_changed";
 }
 
 absl::Status FollowVersions(VaultWithSearch& vault, ApprovalRequest& request) {
-  if (!request.intent.is_whole) return absl::OkStatus();
+  if (!request.intent.is_whole || request.intent.act != Act::kSuspend) return absl::OkStatus();
   std::vector<RecordId> ids = request.intent.records.First(SIZE_MAX);
   for (RecordId& id : ids) {
     ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(id));
@@ -152,15 +128,17 @@ absl::StatusOr<std::string_view> WhyStale(VaultWithSearch& vault, const Approval
   return has_changed ? "record_changed" : "";
 }
 
-absl::StatusOr<std::vector<uint64_t>> RequestsAboutEndedVersions(VaultWithSearch& vault) {
+absl::StatusOr<std::vector<uint64_t>> RequestsAboutChangedRecords(VaultWithSearch& vault) {
   return vault.storage().database().Integers(
       "SELECT line FROM requests WHERE EXISTS (SELECT 1 FROM ties CROSS JOIN records WHERE "
-      "ties.line = requests.line AND id >= first AND id < first + 100 AND id + 0 <= last AND "
-      "+standing <> 0) ORDER BY line");
+      "ties.line = requests.line AND id >= first AND id < first + 100 AND id + 0 <= last AND +standing <> 0) "
+      "OR "
+      "EXISTS (SELECT 1 FROM ties CROSS JOIN revisions WHERE ties.line = requests.line AND id >= first AND "
+      "id <= last AND changed > requests.line) ORDER BY line");
 }
 
 absl::StatusOr<std::vector<ApprovalRequest>> EndStaleRequests(VaultWithSearch& vault) {
-  ASSIGN_OR_RETURN(const std::vector<uint64_t> suspects, RequestsAboutEndedVersions(vault));
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> suspects, RequestsAboutChangedRecords(vault));
   ASSIGN_OR_RETURN(std::vector<ApprovalRequest> all, StoredRequests(vault));
   std::vector<ApprovalRequest> about_cases;
   for (ApprovalRequest& request : all) {

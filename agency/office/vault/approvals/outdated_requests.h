@@ -7,19 +7,23 @@
 #include <vector>
 
 #include "office/model/approval.h"
+#include "office/vault/log/revisions.h"
 #include "office/vault/search/vault_with_search.h"
 
 namespace symbolon::office {
 
-bool IsCorrectionOfOne(const Intent& intent);
+// Tells whether a request for this intent applies only to the revision that its records had when it was made.
+bool IsBoundToRevision(const Intent& intent);
+// Returns the newest revision among these records, whichever versions name them.
+absl::StatusOr<Revision> RevisionOf(VaultWithSearch& vault, const std::vector<RecordId>& ids);
 // Such a request outlasts its versions, because the approval also covers the rest of the table (table_approval.h).
 bool IsApprovedTable(const ApprovalRequest& request);
 
-// Returns the reason (LapsedRequest::why) if a stored request would correct a value that has changed since the
-// version that it names, and else an empty text. Call it before FollowVersions.
+// Returns the reason (LapsedRequest::why) if a later act on one of its records has outdated the request, and else an
+// empty text.
 absl::StatusOr<std::string_view> WhyOvertaken(VaultWithSearch& vault, const ApprovalRequest& request);
 
-// Makes a request to change records name the versions that they have now. An approval does not pass to a new version.
+// Makes a request for a suspension name the version that its record has now. An approval does not pass to a new version.
 absl::Status FollowVersions(VaultWithSearch& vault, ApprovalRequest& request);
 
 // A change of status that its author must finish is bound to versions. Returns whether it cannot be finished, because one
@@ -29,17 +33,16 @@ absl::StatusOr<bool> HasLostItsVersions(VaultWithSearch& vault, const Intent& in
 // Returns the reason if a version that the request needs has ended, and else an empty text. Call it after FollowVersions.
 absl::StatusOr<std::string_view> WhyStale(VaultWithSearch& vault, const ApprovalRequest& request);
 
-// Returns, in ascending order, the requests that name a revoked or replaced version. Of a range of ids, it looks at the
-// first 100. This one query saves reading the records of all other requests.
-absl::StatusOr<std::vector<uint64_t>> RequestsAboutEndedVersions(VaultWithSearch& vault);
+// Returns, in ascending order, the requests that name a revoked or replaced version, or a record that has changed since
+// they were made. This one query saves reading the records of all other requests.
+absl::StatusOr<std::vector<uint64_t>> RequestsAboutChangedRecords(VaultWithSearch& vault);
 
 // Ends the requests of all offices for which one of these reasons holds. Returns the remaining requests that may answer a
 // case. The vault must be in no transaction.
 absl::StatusOr<std::vector<ApprovalRequest>> EndStaleRequests(VaultWithSearch& vault);
 
-// Cancels all offices' requests to reinstate this version, or to suspend it for a cause in `added`. Requests for
-// other suspensions and for revocations remain. Call it in the transaction that changes the record's causes of
-// suspension.
+// Cancels all offices' requests to reinstate this version, also those of tables, or to suspend it for a cause in `added`.
+// Call it in the transaction that changes the record's causes of suspension.
 absl::Status EndOutdatedRequests(VaultWithSearch& vault, RecordId version, const Causes& added);
 
 }  // namespace symbolon::office

@@ -52,12 +52,6 @@ Intent BindingOf(const Intent& intent, const std::vector<std::string_view>& igno
   return bound;
 }
 
-std::vector<std::string> SettingsOf(const Intent& correction) {
-  std::vector<std::string> settings = correction.shown;
-  std::erase_if(settings, [](const std::string& line) { return line.starts_with(kOverrideLine); });
-  return settings;
-}
-
 // Its content has two lines: the causes to lift, and the reference.
 std::string ReferenceOf(const Intent& intent) {
   const size_t end = intent.content.find('\n');

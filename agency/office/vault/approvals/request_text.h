@@ -17,9 +17,6 @@ bool HasLine(const Intent& intent, std::string_view prefix);
 // begin with one of `ignored`. Waiting requests contain the other lines, so their wording must never change.
 Intent BindingOf(const Intent& intent, const std::vector<std::string_view>& ignored = {});
 
-// Returns the NAME=VALUE lines of a correction.
-std::vector<std::string> SettingsOf(const Intent& correction);
-
 // Returns the clerk's file reference of a suspension or a reinstatement.
 std::string ReferenceOf(const Intent& intent);
 

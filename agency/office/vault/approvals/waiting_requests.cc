@@ -64,6 +64,7 @@ absl::StatusOr<std::vector<ApprovalRequest>> Approvals::LoadFirst(size_t most) {
   const Actor actor = vault_.log().actor();
   std::map<OfficeId, bool> is_within;
   std::vector<ApprovalRequest> all;
+  std::optional<std::vector<uint64_t>> changed;
   ASSIGN_OR_RETURN(Statement get, database_.Use(sql::kRequests));
   while (true) {
     ASSIGN_OR_RETURN(const bool more, get.Step());
@@ -77,11 +78,15 @@ absl::StatusOr<std::vector<ApprovalRequest>> Approvals::LoadFirst(size_t most) {
       ASSIGN_OR_RETURN(is_within[office], Offices(vault_).IsWithin(office, actor.office));
     }
     if (!is_within[office] || IsHiddenFrom(actor, request)) continue;
-    ASSIGN_OR_RETURN(std::string_view why, WhyOvertaken(vault_, request));
+    if (!changed) {
+      ASSIGN_OR_RETURN(changed, RequestsAboutChangedRecords(vault_));
+    }
+    const bool has_changed = std::ranges::binary_search(*changed, request.number);
+    ASSIGN_OR_RETURN(std::string_view why, has_changed ? WhyOvertaken(vault_, request) : "");
     ASSIGN_OR_RETURN(const bool has_approver,
                      request.approver.name.empty() ? false : Staff(vault_).HasValidLogIn(request.approver));
     if (!has_approver) request.approver = {};
-    RETURN_IF_ERROR(FollowVersions(vault_, request));
+    if (has_changed) RETURN_IF_ERROR(FollowVersions(vault_, request));
     ASSIGN_OR_RETURN(const bool has_asker, Staff(vault_).HasValidLogIn(request.asker));
     if (!has_asker) why = "asker_gone";
     if (why.empty()) {
@@ -90,24 +95,6 @@ absl::StatusOr<std::vector<ApprovalRequest>> Approvals::LoadFirst(size_t most) {
       RETURN_IF_ERROR(RequestEndings(vault_).End(request.number, why));
     }
   }
-}
-
-absl::Status Approvals::CarryOver(const std::vector<RecordId>& replaced) {
-  if (replaced.empty()) return absl::OkStatus();
-  ASSIGN_OR_RETURN(std::vector<ApprovalRequest> all, StoredRequests(vault_));
-  const IdRanges versions = IdRanges::Of(replaced);
-  for (ApprovalRequest& request : all) {
-    if (!IsCorrectionOfOne(request.intent) || !versions.Has(request.intent.records.First(1)[0])) continue;
-    ASSIGN_OR_RETURN(const std::string_view why, WhyOvertaken(vault_, request));
-    RETURN_IF_ERROR(FollowVersions(vault_, request));
-    ASSIGN_OR_RETURN(const Version next, vault_.records().Get(request.intent.records.First(1)[0]));
-    if (!why.empty()) {
-      RETURN_IF_ERROR(RequestEndings(vault_).End(request.number, why));
-    } else if (next.attestation) {  // The id of a pending version may go to another record.
-      RETURN_IF_ERROR(Store(request));
-    }
-  }
-  return absl::OkStatus();
 }
 
 absl::StatusOr<ApprovalRequest> Approvals::Load(uint64_t number) {
@@ -180,7 +167,7 @@ absl::StatusOr<ApprovalRequest> Approvals::Find(uint64_t number) {
   ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
   absl::StatusOr<ApprovalRequest> request = Load(number);
   // The lapse that the caller hears of must be stored, also if this call has found it.
-  if (ReasonOf(request.status()) == "values_changed") RETURN_IF_ERROR(transaction.Commit());
+  if (absl::IsFailedPrecondition(request.status())) RETURN_IF_ERROR(transaction.Commit());
   RETURN_IF_ERROR(request.status());
   ASSIGN_OR_RETURN(request->facts, DecodeFacts(vault_, request->intent));
   return request;

@@ -1,6 +1,7 @@
 #include "office/vault/cases/cases.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <tuple>
 #include <utility>
@@ -10,6 +11,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "identity/travel_documents.h"
+#include "office/rules/adoption.h"
 #include "office/rules/hold.h"
 #include "office/rules/jurisdiction.h"
 #include "office/rules/merge.h"
@@ -49,7 +51,7 @@ void DecodeRowNotes(const identity::RecordSecret& notes, Case& one) {
   Reader in(notes.view(), "notes of a held row");
   one.unmapped = in.U32("unmapped");
   in.U32("unused");
-  one.ground = static_cast<Cause::Kind>(std::min<uint8_t>(in.U8("ground"), Cause::kDeath));
+  one.ground = static_cast<Cause::Kind>(std::min<uint8_t>(in.U8("ground"), Cause::kCessation));
   one.values_mark = in.U64("values");
   one.series_mark = in.U64("series");
   one.refuses_only_values = in.U8("reach") != 0;
@@ -93,10 +95,6 @@ absl::Status DecodeCase(ByteView plain, Case& one) {
   return in.ExpectEnd();
 }
 
-bool IsKeptFromOthers(const HeldRecord& held) {
-  return IsRestricted(held) || held.former.is_confidential;
-}
-
 // If the case would show a restricted record or an adoption to another office, it goes to the office that knows of them.
 absl::StatusOr<OfficeId> OfficeOfCase(VaultWithSearch& vault, const Case& one) {
   if (one.record == kNoRecord) return vault.log().office();
@@ -104,12 +102,6 @@ absl::StatusOr<OfficeId> OfficeOfCase(VaultWithSearch& vault, const Case& one) {
   const absl::StatusOr<HeldRecord> against = vault.records().Record(one.against);
   if (!absl::IsNotFound(against.status())) RETURN_IF_ERROR(against.status());
   return Filings(vault).OwnerOf(against.ok() && IsKeptFromOthers(*against) ? one.against : one.record);
-}
-
-absl::StatusOr<bool> IsInForce(VaultWithSearch& vault, RecordId id) {
-  ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
-  ASSIGN_OR_RETURN(const bool is_suspended, vault.records().IsSuspended(version.attestation));
-  return version.standing == Standing::kValid && !is_suspended;
 }
 
 // A provisional suspension says nothing about a record, so it must not bring back the cases of a cleared one.
@@ -138,6 +130,16 @@ absl::StatusOr<bool> HasInheritedCause(VaultWithSearch& vault, const Case& one) 
 }
 
 }  // namespace
+
+bool IsKeptFromOthers(const HeldRecord& held) {
+  return IsRestricted(held) || held.former.is_confidential;
+}
+
+absl::StatusOr<bool> IsInForce(VaultWithSearch& vault, RecordId id) {
+  ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
+  ASSIGN_OR_RETURN(const bool is_suspended, vault.records().IsSuspended(version.attestation));
+  return version.standing == Standing::kValid && !is_suspended;
+}
 
 Cases::Cases(VaultWithSearch& vault) : vault_(vault), database_(vault.storage().database()) {}
 
@@ -336,6 +338,10 @@ absl::StatusOr<bool> Cases::WaitsForActor(Case& one) {
     return held->standing == Standing::kValid && suspension.causes.contains(Cause::OfTable(one.source));
   }
   if (one.reason == kCaseUnsealed) return held->is_restricted;
+  if (one.reason == kAdoptionLeftovers) {
+    one.evidence = fmt::to_string(fmt::join(LeftoversOfAdoption(*held), ", "));
+    return held->standing == Standing::kValid && !one.evidence.empty();
+  }
   if (one.reason == "doubtful_value") {
     one.objections = DecodeObjections(one.evidence);
     if (!StillHasDoubts(*held, one.objections)) return false;
@@ -515,73 +521,10 @@ absl::Status Cases::TakeOver(VaultWithSearch& source, const MergedVault& merged)
   return absl::OkStatus();
 }
 
-absl::Status OpenCasesForFraud(VaultWithSearch& vault, const std::vector<RecordId>& ids) {
-  for (const RecordId id : ids) {
-    const absl::StatusOr<HeldRecord> birth = vault.records().Record(id);
-    if (!absl::IsNotFound(birth.status())) RETURN_IF_ERROR(birth.status());
-    if (!birth.ok() || birth->record.type->name != "birth") continue;
-    const NamedPerson person = SubjectsOf(birth->record)[0];
-    ASSIGN_OR_RETURN(const std::vector<PersonMatch> matches, PeopleIndex(vault).FindLinked(person));
-    ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
-    // An answer to an earlier suspicion, which was cleared, does not answer a new one.
-    ASSIGN_OR_RETURN(const bool is_new, IsInForce(vault, id));
-    if (is_new)
-      RETURN_IF_ERROR(vault.storage().database().Run(
-          "DELETE FROM cases WHERE against = ? AND number IS NULL AND state = ?", id,
-          uint64_t{Case::kDismissed}));
-    for (const PersonMatch& match : matches) {
-      const bool is_of_others = birth->office != match.held.office;
-      const auto is_its_birth = [&](const PersonMatch& other) {
-        return other.id != id && other.person.is_newborn && other.held.standing == Standing::kValid &&
-               other.person.birth_number == match.person.birth_number;
-      };
-      if (!IsDocument(*match.held.record.type) || !RestsOnBirth(match.person, person, match.likeness) ||
-          (match.person.birth_number != person.birth_number && std::ranges::any_of(matches, is_its_birth)))
-        continue;
-      RETURN_IF_ERROR(Cases(vault).Open(
-          is_of_others && birth->former.is_confidential && !IsRestricted(*birth)
-              ? Case{kCaseFraudulentBirth, match.id}
-              : Case{kCaseFraudulentBirth, match.id, id, "attestation " + AttestationText(version)}));
-    }
-  }
-  return absl::OkStatus();
-}
-
-absl::Status OpenCasesForSurvivors(VaultWithSearch& vault, RecordId id) {
-  const absl::StatusOr<HeldRecord> ended = vault.records().Record(id);
-  if (!absl::IsNotFound(ended.status())) RETURN_IF_ERROR(ended.status());
-  if (!ended.ok() || IsDocument(*ended->record.type)) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const auto matches, PeopleIndex(vault).Find(SubjectsOf(ended->record)[0], &ended->record));
-  for (const PersonMatch& match : matches) {
-    if (match.held.standing == Standing::kValid && SufficesToHold(match.likeness, *ended->record.type) &&
-        AreOfSameKind(ended->record, match.held.record))
-      RETURN_IF_ERROR(Cases(vault).Open({.reason = "repeats_ended",
-                                         .record = match.id,
-                                         .against = id,
-                                         .evidence = "a table calls the revoked one suspended",
-                                         .source = vault.log().author().source.name}));
-  }
-  return absl::OkStatus();
-}
-
 absl::Status NoOpenCase(uint64_t id) {
   return WithReason(absl::NotFoundError(fmt::format(
                         "this office has no open case {}: `symbolon records cases` lists them", id)),
                     "waits_no_more");
-}
-
-absl::Status OpenCasesForDeath(VaultWithSearch& vault, RecordId id) {
-  const absl::StatusOr<HeldRecord> held = vault.records().Record(id);
-  if (!absl::IsNotFound(held.status())) RETURN_IF_ERROR(held.status());
-  if (!held.ok() || !IsKeptFromOthers(*held)) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const std::vector<PersonMatch> matches,
-                   PeopleIndex(vault).FindLinked(SubjectsOf(held->record)[0]));
-  for (const PersonMatch& match : matches) {
-    if (match.likeness == Likeness::kSame && match.held.office != held->office &&
-        IsDocument(*match.held.record.type))
-      RETURN_IF_ERROR(Cases(vault).Open({kCaseHolderDied, match.id, id}));
-  }
-  return absl::OkStatus();
 }
 
 absl::StatusOr<KnownSources> KnownSourcesOf(VaultWithSearch& vault, const identity::RecordType& type) {

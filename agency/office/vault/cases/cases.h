@@ -107,4 +107,9 @@ absl::Status OpenCasesForDeath(VaultWithSearch& vault, RecordId id);
 // Returns what the acting office knows of its sources of this type.
 absl::StatusOr<KnownSources> KnownSourcesOf(VaultWithSearch& vault, const identity::RecordType& type);
 
+// Tells whether the record is restricted or adopted, so that no case may show it to another office.
+bool IsKeptFromOthers(const HeldRecord& held);
+// Tells whether the version is neither revoked nor suspended.
+absl::StatusOr<bool> IsInForce(VaultWithSearch& vault, RecordId id);
+
 }  // namespace symbolon::office

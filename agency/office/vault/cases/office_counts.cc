@@ -55,7 +55,7 @@ absl::Status CountRecordsOfOffices(VaultWithSearch& vault, uint64_t first_day, W
       "SELECT id FROM unprinted JOIN records USING (id) WHERE +standing = 0 AND NOT EXISTS (SELECT 1 FROM "
       "settings WHERE name = 'suspended ' || (SELECT attestation + id - first FROM batches WHERE first <= id "
       "ORDER BY first DESC LIMIT 1))";
-  static constexpr char kUnsent[] =
+  static constexpr char kUnconfirmed[] =
       "SELECT id FROM batches JOIN records ON id >= first AND id < first + count WHERE receipt IS NULL";
   RETURN_IF_ERROR(CountVersions(
       vault, kNew, first_day * kWorkloadDayMs, all, [&](Workload& one, const VersionGroup& group) {
@@ -66,7 +66,7 @@ absl::Status CountRecordsOfOffices(VaultWithSearch& vault, uint64_t first_day, W
     one.to_print += group.count;
     if (group.is_imported) one.to_print_imported += group.count;
   }));
-  for (const auto& part : {std::pair<std::string, uint64_t Workload::*>(kUnsent, &Workload::unsent),
+  for (const auto& part : {std::pair<std::string, uint64_t Workload::*>(kUnconfirmed, &Workload::unsent),
                            {"SELECT id FROM undecided", &Workload::undecided}})
     RETURN_IF_ERROR(CountVersions(vault, part.first, 0, all, [&](Workload& one, const VersionGroup& group) {
       one.*part.second += group.count;

@@ -249,6 +249,16 @@ CREATE INDEX IF NOT EXISTS draft_lines ON drafts (line);
 CREATE INDEX IF NOT EXISTS draft_ends ON drafts (until);
 )";
 
+// For log/revisions.h and staff/keyed_acts.h.
+constexpr char kRetrySchema[] = R"(
+CREATE TABLE IF NOT EXISTS revisions (id INTEGER PRIMARY KEY, changed INTEGER NOT NULL, reinstated INTEGER NOT NULL);
+CREATE TABLE IF NOT EXISTS keyed_acts (key INTEGER PRIMARY KEY, request INTEGER NOT NULL, record INTEGER NOT NULL,
+                                       is_new INTEGER NOT NULL, until INTEGER NOT NULL, asked INTEGER NOT NULL,
+                                       follows INTEGER NOT NULL);
+CREATE INDEX IF NOT EXISTS keyed_act_requests ON keyed_acts (asked) WHERE asked > 0;
+CREATE INDEX IF NOT EXISTS keyed_act_ends ON keyed_acts (until);
+)";
+
 // For cases/cases.h.
 // `mark` is equal for equal cases. Only a held row has a `number`, and a case with one ends when that is published.
 constexpr char kCaseSchema[] = R"(
@@ -288,6 +298,7 @@ constexpr std::array kAddedSchemas = {
     kProtectionSchema,
     kCauseSchema,
     kDraftSchema,
+    kRetrySchema,
     // clang-format on
 };
 

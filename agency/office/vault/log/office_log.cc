@@ -20,6 +20,7 @@
 #include "office/vault/database/vault_format.h"
 #include "office/vault/log/activity.h"
 #include "office/vault/log/log_index.h"
+#include "office/vault/log/revisions.h"
 #include "office/vault/tasks/print_queue.h"
 
 namespace symbolon::office {
@@ -145,6 +146,7 @@ absl::StatusOr<uint64_t> OfficeLog::Append(const AuditEvent& event) {
       line.commitment = ReasonCommitment(line.salt, line.reason);
     }
     RETURN_IF_ERROR(Write(line, head));
+    RETURN_IF_ERROR(RaiseRevisions(database_, event.act, part, line.number));
     if (has_reason) RETURN_IF_ERROR(KeepReason(line, event.records));
   }
   if (event.act == Act::kPrint || event.act == Act::kExport) {

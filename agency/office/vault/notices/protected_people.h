@@ -33,6 +33,10 @@ class ProtectedPeople {
   // parent, may be the only link between that person and the people whom the record is about. This function stores
   // those people's identities, so that they stay protected.
   absl::Status KeepLinksOf(const std::vector<RecordId>& ids);
+  // Stores the identity of a deceased person of whom this office and a protection agency have told each other.
+  absl::Status AddDeceased(const Seen& death) { return StoreAll({death}); }
+  // Returns the protected identities that may be this person's.
+  absl::StatusOr<std::vector<identity::Record>> Matching(const NamedPerson& person);
   // Tells whether this may be a protected person.
   absl::StatusOr<bool> Has(const NamedPerson& person);
   absl::StatusOr<bool> HasAny();
@@ -61,7 +65,6 @@ class ProtectedPeople {
   uint64_t MarkOf(const identity::Record& kept) const;
   absl::StatusOr<identity::Record> Get(uint64_t mark);
   absl::StatusOr<std::vector<RecordId>> VersionsWith(uint64_t mark);
-  absl::StatusOr<std::vector<identity::Record>> Matching(const NamedPerson& person);
   absl::StatusOr<bool> Store(const Seen& seen, Rows& keys);
   absl::Status StoreAll(const std::vector<Seen>& all);
   // If version `id` names a protected person, stores the identities in that version and in its correction `next`, if

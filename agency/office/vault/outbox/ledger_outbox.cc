@@ -6,6 +6,7 @@
 #include <functional>
 #include <utility>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/documents/status_list.h"
 #include "client/nodes/patience.h"
@@ -42,6 +43,10 @@ absl::Status AsUnsent(const absl::Status& status, std::string_view what) {
           "{} is stored, but not yet in effect. A running desk, service or connector of this office sends it "
           "as soon as a node answers. Without one, run `symbolon records waiting --send`. The cause",
           what));
+}
+
+absl::Status WithReasonUnsent(const absl::Status& status) {
+  return MayPass(status) && ReasonOf(status).empty() ? WithReason(status, kUnsent) : status;
 }
 
 LedgerOutbox::LedgerOutbox(VaultWithRecords& vault) : vault_(vault), database_(vault.storage().database()) {}

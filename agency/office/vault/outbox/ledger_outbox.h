@@ -27,6 +27,11 @@ struct WaitingChange {
 // If the error may pass, this adds that `what` is stored but not yet in effect, and what will send it.
 absl::Status AsUnsent(const absl::Status& status, std::string_view what);
 
+// This reason tells a caller that the vault has its whole act, and sends it when a node answers.
+inline constexpr char kUnsent[] = "unsent";
+// Gives that reason to an error that may pass, unless it has a reason already.
+absl::Status WithReasonUnsent(const absl::Status& status);
+
 class LedgerOutbox {
  public:
   explicit LedgerOutbox(VaultWithRecords& vault);

@@ -38,6 +38,7 @@ absl::StatusOr<Version> VersionReader::Get(RecordId id) {
                   AttestationNumber::From(get.MaybeInteger(5)),
                   get.Integer(4)};
   if (const auto status = get.MaybeInteger(3)) version.undecided = static_cast<ledger::Status>(*status);
+  version.revision = get.Integer(6);
   return version;
 }
 

@@ -91,11 +91,7 @@ absl::Status VaultBackups::NoteRestored() {
   return transaction.Commit();
 }
 
-absl::Status VaultBackups::NotePassphraseLost() {
-  return Settings(database_).Set(kPassphraseLost, "");
-}
-
-// An earlier release leaves the setting when it sets a passphrase.
+// Only a restore by release 0.8.0 has set this. An earlier release leaves the setting when it sets a passphrase.
 absl::StatusOr<bool> VaultBackups::HasLostPassphrase() {
   ASSIGN_OR_RETURN(const bool is_noted, Settings(database_).Has(kPassphraseLost));
   if (!is_noted) return false;

@@ -32,8 +32,7 @@ class VaultBackups {
   // Makes the vault open with this passphrase, or with the key file if the passphrase is empty. A key file that is no
   // longer needed is retired (see below), and never used again.
   absl::Status ChangeLock(ByteView passphrase, const std::string& key_file);
-  // Notes that a restore has put a key file in the place of a passphrase. The next ChangeLock ends that.
-  absl::Status NotePassphraseLost();
+  // Tells whether a restore by an earlier release has dropped the passphrase unasked. The next ChangeLock ends that.
   absl::StatusOr<bool> HasLostPassphrase();
   // Keeps a copy of the key file, if there is one, for earlier backups of the database. It needs a transaction.
   absl::Status RetireKeyFile(const std::string& key_file);

@@ -108,6 +108,7 @@ std::optional<StaffMember> MemberInRow(const VaultKey& key, const Statement& row
   if (const auto quota = one.rights.lower_bound(std::string(kQuotaAmongRights));
       quota != one.rights.end() && quota->starts_with(kQuotaAmongRights))
     one.quota = std::stoul(one.rights.extract(quota).value().substr(kQuotaAmongRights.size()));
+  one.actor.prints_anywhere = one.rights.contains("print_anywhere");
   one.actor.is_supervisor = one.actor.kind == Actor::Kind::kClerk && one.rights.erase(kSupervises) > 0;
   return in.ExpectEnd().ok() ? std::optional(std::move(one)) : std::nullopt;
 }

@@ -135,13 +135,20 @@ absl::Status ConvertFormerCauses(VaultWithSearch& vault) {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database));
   ASSIGN_OR_RETURN(const bool is_retired, Settings(database).Has(kFormerCausesRetired));
   if (is_retired) return absl::OkStatus();
+  // The log cannot tell these from a table's suspensions, and an earlier upgrade or release has known better.
+  ASSIGN_OR_RETURN(const std::vector<RecordIdentity> of_clerks,
+                   database.Integers<RecordIdentity>(
+                       "SELECT record FROM causes WHERE kind = ? AND is_lifted = 0 ORDER BY record",
+                       uint64_t{Cause::kNoGround}));
   RETURN_IF_ERROR(database.Run("DELETE FROM causes"));
   ASSIGN_OR_RETURN(const bool had_batches, ConvertUnsentSuspensions(vault, database, "to suspend"));
   ASSIGN_OR_RETURN(const bool had_successors, ConvertUnsentSuspensions(vault, database, "stays suspended"));
   ASSIGN_OR_RETURN(const LoggedCauses logged, ReadLoggedCauses(vault, database));
   for (const auto& [id, in_log] : logged.causes) {
-    ASSIGN_OR_RETURN(const Causes causes, WithFormerTables(vault, database, id, in_log));
+    ASSIGN_OR_RETURN(Causes causes, WithFormerTables(vault, database, id, in_log));
     ASSIGN_OR_RETURN(const RecordIdentity record, vault.records().IdentityOf(id));
+    if (causes == Causes{Cause{Cause::kUnknown}} && std::ranges::binary_search(of_clerks, record))
+      causes = {Cause{Cause::kNoGround}};
     RETURN_IF_ERROR(StoreCauses(vault, record, {causes}));
   }
   if (had_batches || had_successors) RETURN_IF_ERROR(RetireFormerCauses(database));

@@ -85,6 +85,7 @@ absl::Status FinishUpgrade(VaultWithSearch& vault, UpgradeProgress& progress) {
   }
   RETURN_IF_ERROR(NoteClerksEndings(vault, vault.log(), head.ok() ? head->lines : 0, 0, progress));
   if (head.ok()) RETURN_IF_ERROR(CompleteLogIndex(vault, &progress));
+  if (head.ok()) RETURN_IF_ERROR(SealFormerAdoptions(vault));
   return settings.Remove(kUpgradeDue);
 }
 

@@ -17,4 +17,7 @@ absl::StatusOr<uint64_t> LogLinesOfOlderReleases(VaultWithSearch& vault);
 // nothing after RetireFormerCauses.
 absl::Status ConvertFormerCauses(VaultWithSearch& vault);
 
+// Hides the adopted records from other offices, and opens a case for each that has leftovers (rules/adoption.h).
+absl::Status SealFormerAdoptions(VaultWithSearch& vault);
+
 }  // namespace symbolon::office

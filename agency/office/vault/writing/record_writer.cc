@@ -14,7 +14,6 @@
 #include "office/model/by_hand.h"
 #include "office/rules/undo.h"
 #include "office/vault/approvals/approval_use.h"
-#include "office/vault/approvals/approvals.h"
 #include "office/vault/approvals/request_endings.h"
 #include "office/vault/base/vault_storage.h"
 #include "office/vault/cases/cases.h"
@@ -37,9 +36,11 @@
 #include "office/vault/search/postgres_index.h"
 #include "office/vault/sources/publications.h"
 #include "office/vault/sources/row_sources.h"
+#include "office/vault/staff/keyed_acts.h"
 #include "office/vault/staff/sharing.h"
 #include "office/vault/tasks/print_queue.h"
 #include "office/vault/tasks/refusal_store.h"
+#include "office/vault/writing/restrictions.h"
 
 namespace symbolon::office {
 
@@ -73,6 +74,14 @@ absl::Status StoreAnswers(VaultWithSearch& vault, const VaultBatch& batch) {
   return absl::OkStatus();
 }
 
+std::vector<KeyedAct> KeyedActsOf(const VaultBatch& batch) {
+  std::vector<KeyedAct> acts;
+  for (size_t i = 0; i < batch.records.size(); ++i) {
+    if (const auto& keyed = batch.records[i].keyed) acts.emplace_back(*keyed).record = batch.first + i;
+  }
+  return acts;
+}
+
 }  // namespace
 
 RecordWriter::RecordWriter(VaultWithSearch& vault, const WritePermit& /*permit*/)
@@ -88,6 +97,7 @@ absl::Status RecordWriter::Add(VaultBatch& batch, std::optional<RecordId> instea
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
   for (const uint64_t request : batch.requests) RETURN_IF_ERROR(UseUpApproval(vault_, request));
   if (instead_of) RETURN_IF_ERROR(Remove(*instead_of));
+  RETURN_IF_ERROR(HideAdopted(batch));
   RETURN_IF_ERROR(PeopleIndex(vault_).CatchUp());
   ASSIGN_OR_RETURN(batch.first, records_.NextId());
   // A batch that is made anew nearly always gets its ids again. Then its line still holds.
@@ -99,6 +109,8 @@ absl::Status RecordWriter::Add(VaultBatch& batch, std::optional<RecordId> instea
                                 batch.keep_until_ms, batch.signed_batch, batch.body));
   RETURN_IF_ERROR(instead_of ? Publications(vault_).MoveBatch(*instead_of, batch.records.size(), batch.first)
                              : Publications(vault_).NoteBatch(batch));
+  RETURN_IF_ERROR(instead_of ? KeyedActs(vault_).MoveBatch(*instead_of, batch.records.size(), batch.first)
+                             : KeyedActs(vault_).Add(KeyedActsOf(batch)));
   RETURN_IF_ERROR(AddRecords(batch));
   RETURN_IF_ERROR(ProtectedPeople(vault_).AddBatch(batch));
   RETURN_IF_ERROR(NoticeMatches(vault_).NoteVersions(batch));
@@ -143,7 +155,6 @@ absl::Status RecordWriter::Confirm(RecordId first, ByteView receipt, uint64_t en
           "FROM records WHERE id >= ?1 AND id < (SELECT first + count FROM batches WHERE first = ?1))",
           first));
   if (continued.empty()) return transaction.Commit();
-  RETURN_IF_ERROR(Approvals(vault_, NowMs()).CarryOver(continued));
   RETURN_IF_ERROR(Destroy(continued));
   RETURN_IF_ERROR(transaction.Commit());
   return database_.PurgeDeleted();
@@ -154,6 +165,7 @@ absl::Status RecordWriter::Forget(RecordId first) {
   ASSIGN_OR_RETURN(const VaultBatch batch, LedgerOutbox(vault_).PendingBatch(first));
   RETURN_IF_ERROR(Remove(first));
   RETURN_IF_ERROR(Publications(vault_).MoveBatch(first, batch.records.size(), std::nullopt));
+  RETURN_IF_ERROR(KeyedActs(vault_).MoveBatch(first, batch.records.size(), std::nullopt));
   RETURN_IF_ERROR(PeopleIndex(vault_).CatchUp());
   RETURN_IF_ERROR(vault_.shapes().LearnShapes());
   RETURN_IF_ERROR(LogWithdrawal(first, batch.records.size()));
@@ -171,17 +183,13 @@ absl::Status RecordWriter::Restrict(RecordId id, bool is_restricted) {
   held.is_restricted = false;
   if (!is_restricted && IsRestricted(held))
     return absl::FailedPreconditionError("a protection status is always restricted");
-  RETURN_IF_ERROR(BeginSharing(vault_));
-  ASSIGN_OR_RETURN(const std::vector<RecordId> versions, records_.AllVersions(id));
-  // Registrations are counted by their first versions.
-  for (const RecordId version : versions)
-    RETURN_IF_ERROR(
-        database_.Run("INSERT INTO owners VALUES (?, ?, ?) ON CONFLICT (id) DO "
-                      "UPDATE SET is_restricted = excluded.is_restricted",
-                      version, held.office, uint64_t{is_restricted}));
+  RETURN_IF_ERROR(SetRestricted(id, std::move(held), is_restricted));
+  return transaction.Commit();
+}
+
+absl::Status RecordWriter::SetRestricted(RecordId id, HeldRecord held, bool is_restricted) {
+  RETURN_IF_ERROR(StoreRestriction(vault_, id, *held.office, is_restricted));
   if (is_restricted) {
-    // Others may see them, or the asker no longer can.
-    RETURN_IF_ERROR(RequestEndings(vault_).EndAbout(IdRanges::Of(versions), "record_restricted"));
     RETURN_IF_ERROR(NoteRestriction(id));
     held.is_restricted = true;
     RETURN_IF_ERROR(NoteRestrictedNumbers({&held, 1}));
@@ -193,9 +201,19 @@ absl::Status RecordWriter::Restrict(RecordId id, bool is_restricted) {
   }
   RETURN_IF_ERROR(NoteTaggedNumber(id, held));
   ASSIGN_OR_RETURN(const std::optional<StoredNotice> death, NoticeStore(vault_).OfDeath(id));
-  if (death) RETURN_IF_ERROR(NoticeMatches(vault_).Demand(death->id));  // other offices may hear of it now
-  RETURN_IF_ERROR(log_.Add({is_restricted ? Act::kRestrict : Act::kUnrestrict, IdRanges::Span(id, 1)}));
-  return transaction.Commit();
+  return death ? NoticeMatches(vault_).Demand(death->id)
+               : absl::OkStatus();  // Other offices may hear of it now.
+}
+
+// The new version inherits the restriction. Its author may belong to an office above, and so loses sight of it too.
+absl::Status RecordWriter::HideAdopted(const VaultBatch& batch) {
+  for (const HeldRecord& next : batch.records) {
+    if (!next.is_adoption) continue;
+    ASSIGN_OR_RETURN(HeldRecord held, records_.Record(*next.replaces));
+    const OfficeLog::As as(log_, next.author == nullptr ? log_.author() : *next.author);
+    if (!held.is_restricted) RETURN_IF_ERROR(SetRestricted(*next.replaces, std::move(held), true));
+  }
+  return absl::OkStatus();
 }
 
 // Triggers take any change of `sealed` for an erasure, so this puts the written number back, and leaves undecided versions alone.
@@ -350,7 +368,7 @@ static absl::StatusOr<bool> FollowsUndoneAddition(VaultWithSearch& vault, const 
 absl::Status RecordWriter::LogBatch(const VaultBatch& batch) {
   struct Part {
     const Author* author;
-    std::vector<RecordId> ids{}, corrected{}, reissued{};
+    std::vector<RecordId> ids{}, corrected{}, reissued{}, hidden{};
     std::set<std::string_view> fields{};  // that the corrections change
   };
   std::vector<Part> parts;
@@ -359,6 +377,7 @@ absl::Status RecordWriter::LogBatch(const VaultBatch& batch) {
     const auto known = std::ranges::find(parts, held.author.get(), &Part::author);
     Part& part = known == parts.end() ? parts.emplace_back(Part{held.author.get()}) : *known;
     part.ids.push_back(batch.first + i);
+    if (!held.replaces && held.is_restricted) part.hidden.push_back(batch.first + i);
     if (!held.replaces) continue;
     const absl::StatusOr<HeldRecord> before = records_.Record(*held.replaces);
     ASSIGN_OR_RETURN(const bool is_new, before.ok() && before->standing != Standing::kValid
@@ -373,7 +392,7 @@ absl::Status RecordWriter::LogBatch(const VaultBatch& batch) {
         part.fields.insert(slot.name);
     }
   }
-  for (const auto& [author, all, corrected, reissued, fields] : parts) {
+  for (const auto& [author, all, corrected, reissued, hidden, fields] : parts) {
     const OfficeLog::As as(log_, author == nullptr ? log_.author() : *author);
     const IdRanges ids = IdRanges::Of(all);
     if (corrected.size() + reissued.size() < all.size()) RETURN_IF_ERROR(log_.Add({Act::kPublish, ids}));
@@ -381,6 +400,7 @@ absl::Status RecordWriter::LogBatch(const VaultBatch& batch) {
       RETURN_IF_ERROR(
           log_.Add({Act::kCorrect, IdRanges::Of(corrected), fmt::to_string(fmt::join(fields, ", ")), ids}));
     if (!reissued.empty()) RETURN_IF_ERROR(log_.Add({Act::kReissue, IdRanges::Of(reissued), "", ids}));
+    if (!hidden.empty()) RETURN_IF_ERROR(log_.Add({Act::kRestrict, IdRanges::Of(hidden)}));
   }
   return absl::OkStatus();
 }

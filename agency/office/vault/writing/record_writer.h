@@ -97,6 +97,8 @@ class RecordWriter {
 
  private:
   // The private functions run within the caller's transaction.
+  absl::Status SetRestricted(RecordId id, HeldRecord held, bool is_restricted);
+  absl::Status HideAdopted(const VaultBatch& batch);
   absl::Status AddOwners(VaultBatch& batch);
   absl::Status InsertRecords(std::span<const HeldRecord> records, std::span<const IndexedRecord> indexed);
   absl::Status AddRecords(VaultBatch& batch);

@@ -5,7 +5,6 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "office/vault/approvals/approvals.h"
 #include "office/vault/approvals/request_endings.h"
 #include "office/vault/audit/logged_acts.h"
 #include "office/vault/cases/cases.h"
@@ -87,7 +86,6 @@ absl::Status RecordWriter::SetDone(const std::vector<DueChange>& changes) {
   const bool erases = ids.contains(Standing::kToErase) || ids.contains(Standing::kToReplace);
   RETURN_IF_ERROR(EraseWhatOutlastsExpiry(ids[Standing::kToErase]));
   RETURN_IF_ERROR(DestroyWithReasons(ids[Standing::kToErase]));
-  RETURN_IF_ERROR(Approvals(vault_, NowMs()).CarryOver(ids[Standing::kToReplace]));
   // The next version has all that is still needed of a record that was replaced. Its reasons go with that one.
   RETURN_IF_ERROR(Destroy(ids[Standing::kToReplace]));
   RETURN_IF_ERROR(transaction.Commit());

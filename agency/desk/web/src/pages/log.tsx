@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
-import { call } from '../call';
-import { type About, DeskError, newFile, type OfficeName, read, saveAs, send } from '../desk';
+import { call, type ReplyOf } from '../call';
+import { type About, DeskError, newFile, read, saveAs, send } from '../desk';
 import { useAttempt } from '../parts/attempt';
 import { type InputType, ofType } from '../parts/input_type';
 import { Entry, type Line } from '../parts/log_entry';
@@ -24,7 +24,7 @@ const filterOf = ({ id, ...others }: Shown['query']) => ({ ...others, id: id ? N
 /** `query` is what the shown lines were filtered by. */
 function Filter({ query, busy, onSearch }: { query: Shown['query']; busy: boolean; onSearch: (query: Shown['query']) => void }) {
   const [typed, setTyped] = useState(query);
-  const [offices, setOffices] = useState<OfficeName[]>([]);
+  const [offices, setOffices] = useState<ReplyOf<'clerk offices'>['offices']>([]);
   useEffect(() => setTyped(query), [JSON.stringify(query)]);
   useEffect(() => void call('clerk offices', {}).then((reply) => setOffices(reply.offices), () => {}), []); // the log says what is wrong
   const bind = (name: string) => ({ value: typed[name] ?? '', onInput: (e: Event) => setTyped((now) => ({ ...now, [name]: (e.target as HTMLInputElement).value })) });
@@ -48,16 +48,19 @@ function Filter({ query, busy, onSearch }: { query: Shown['query']; busy: boolea
   );
   const submit = () => onSearch(Object.fromEntries(Object.entries(typed).map(([name, value]) => [name, value.trim()]).filter(([, value]) => value)));
   return (
-    <form class="filter" onSubmit={(event) => (event.preventDefault(), submit())}>
-      {enter('log.from', 'from', 'date')}
-      {enter('log.to', 'to', 'date')}
-      {enter('log.number', 'number')}
-      {enter('log.who', 'actor')}
-      {choose('log.what', 'act', [['', '—'], ...actChoices()])}
-      {offices.length > 0 && choose('records.office', 'by_office', officeChoices(offices, '—'))}
-      {enter('log.id', 'id', 'number')}
-      <button disabled={busy}>{t('records.find')}</button>
-    </form>
+    <>
+      <form class="filter" onSubmit={(event) => (event.preventDefault(), submit())}>
+        {enter('log.from', 'from', 'date')}
+        {enter('log.to', 'to', 'date')}
+        {enter('log.number', 'number')}
+        {enter('log.who', 'actor')}
+        {choose('log.what', 'act', [['', '—'], ...actChoices()])}
+        {offices.length > 0 && choose('records.office', 'by_office', officeChoices(offices, '—'))}
+        {enter('log.id', 'id', 'number')}
+        <button disabled={busy}>{t('records.find')}</button>
+      </form>
+      {query.by_office && offices.some(({ parent }) => parent === query.by_office) && <p class="hint">{t('log.one_office')}</p>}
+    </>
   );
 }
 
@@ -75,6 +78,7 @@ export function Log({ about }: { about: About }) {
   const { busy, error, attempt } = useAttempt();
   const load = async (query: Record<string, string>, newer: Line[] = []) => {
     if (newer.length === 0) setShown({ query, lines: [], more: false }); // If this search fails, the last one's lines must not be exported.
+    if (query.to && query.from > query.to) throw new DeskError(t('log.reversed'));
     const { lines, more } = await call('log show', { ...filterOf(query), before: newer.at(-1)?.line }).catch((e: DeskError) => {
       throw e.code === 'NOT_FOUND' && query.number ? new DeskError(t('log.no_number')) : e;
     });
@@ -97,8 +101,9 @@ export function Log({ about }: { about: About }) {
     attempt(async () => {
       const earlier = input.files?.[0];
       if (!earlier) return;
-      const since = await send(earlier, 'jsonl');
+      setVerdict(undefined);
       input.value = '';
+      const since = await send(earlier, 'jsonl');
       const { out } = await write('jsonl');
       setVerdict({ ...(await call('log check', { file: out, since })), compared: true });
     });

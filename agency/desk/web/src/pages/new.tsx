@@ -61,12 +61,6 @@ async function begin(about: About): Promise<Begun> {
   return fresh({ type, attributes: JSON.stringify(defaultsFor(type, about)) });
 }
 
-/** An outage may begin before or after the vault has stored the record. */
-async function isInVault(type: string, { attributes }: Added): Promise<boolean> {
-  const { unsent } = await callWithVault('records waiting', {});
-  return !!unsent?.records.some((one) => one.record_type === type && one.attributes[numberOf(type)] === attributes![numberOf(type)]);
-}
-
 function NewRecord({ about, begun: { types, form, first, refused }, onEnd }: { about: About; begun: Begun; onEnd: (ending: Ending) => void }) {
   const draft = useDraft('records add', form, first, subjectOfNew);
   const { type = types[0], restricted = false, keep_years: chosenYears, decide } = draft.request;
@@ -88,16 +82,16 @@ function NewRecord({ about, begun: { types, form, first, refused }, onEnd }: { a
     return checked;
   };
   const yearsFor = (checked: Added) => typedYears ?? String(checked.keep_years || '');
-  const endingAfter = async (error: DeskError, checked: Added): Promise<Ending> => {
+  const endingAfter = (error: DeskError): Ending => {
     if (error.reason === 'approval_needed') return 'asked';
     if (!isAway(error) || ['database_unavailable', 'vault_behind', 'no_vault'].includes(error.reason)) throw error;
-    return (await isInVault(type, checked)) ? 'kept' : 'drafted';
+    return error.reason === 'unsent' ? 'kept' : 'drafted';
   };
   const submit = async (checked: Added) => {
     const years = yearsFor(checked);
     if (whyNoPeriod(years)) return [{ id: 'years', label: t('register.years'), sentence: whyNoPeriod(years) }];
     const sent = add({ yes: true, keep_years: Number(years), decide: checked.objections ? decide : '' });
-    const ending = await sent.then((added) => ({ type, added }), (error) => endingAfter(error, checked));
+    const ending = await sent.then((added) => ({ type, added }), endingAfter);
     if (typeof ending === 'object' && !ending.added.ok) return ending.added;
     if (typeof ending === 'object' && refused) await callWithVault('records waiting', { dismiss: [`refused-${refused}`], without_records: true });
     await (ending === 'drafted' ? draft.store() : draft.discard());

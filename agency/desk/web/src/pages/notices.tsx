@@ -37,7 +37,7 @@ function Release({ of, onDone }: { of: Dispatch; onDone: (said?: string, sends?:
       await callWithVault(`notices ${verb}`, { id: [of.id], to: of.partner, ...more });
       onDone(t(said), verb !== 'withhold');
     });
-  const statements = (['nobody_has_fled', 'requested'] as const).slice(0, type === 'death' ? 1 : 2);
+  const statements = (['nobody_has_fled', 'requested'] as const).slice(of.needs_statement ? 0 : 1, type === 'death' ? 1 : 2);
   const mayRelease = kind !== 'withdrawn' && of.state !== 'on_its_way';
   return (
     <section aria-busy={busy}>
@@ -47,7 +47,8 @@ function Release({ of, onDone }: { of: Dispatch; onDone: (said?: string, sends?:
       <p>{purposeOf(of)}</p>
       {of.restricted && <p class="trouble">{t('notices.restricted')}</p>}
       {type && typed && <Attributes type={type} of={typed} />}
-      {mayRelease && (
+      {mayRelease && !of.needs_statement && <p class="notice">{t('notices.protected')}</p>}
+      {mayRelease && of.needs_statement && (
         <>
           <FinalWarning>
             <p>{t('notices.refugees')}</p>

@@ -162,6 +162,7 @@ export function Permissions({ about }: { about: About }) {
     });
 
   const rules = rulesOf(lookups);
+  const isOfOneOffice = !!about.user?.office;
   const types: string[] = mineOf(agencies)?.issues ?? [];
   return (
     <div aria-busy={busy}>
@@ -194,7 +195,7 @@ export function Permissions({ about }: { about: About }) {
             {rules.map((rule) => (
               <li key={JSON.stringify(rule)}>
                 <Said rule={rule} />
-                {about.has_steward && rule.perDay !== '0' && (
+                {about.has_steward && !isOfOneOffice && rule.perDay !== '0' && (
                   <button type="button" class="quiet" onClick={() => ask({ ...rule, perDay: '0' })}>
                     {t('permit.end')}
                   </button>
@@ -205,7 +206,8 @@ export function Permissions({ about }: { about: About }) {
         </section>
       )}
       {error && <Trouble error={error} withDetail={(error as DeskError).reason === 'cannot_permit'} />}
-      {agencies && types.length > 0 && (
+      {isOfOneOffice && <p class="inset">{t('permit.whole_agency')}</p>}
+      {agencies && types.length > 0 && !isOfOneOffice && (
         <section hidden={!!asked}>
           <h2>{t('permit.new')}</h2>
           {about.has_steward ? (
@@ -220,7 +222,7 @@ export function Permissions({ about }: { about: About }) {
           )}
         </section>
       )}
-      {!asked && rules.length > 0 && <Tagging />}
+      {!asked && !isOfOneOffice && rules.length > 0 && <Tagging />}
     </div>
   );
 }

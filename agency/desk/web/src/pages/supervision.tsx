@@ -1,5 +1,5 @@
-// A supervisor's totals, the offices by backlog, and the clerks of each. "#supervision/cases/CODE/0" is the first page of an
-// office's cases, and "#supervision/case/CODE/17" is one of them.
+// A supervisor's totals, the offices by backlog, and the clerks of each. "#supervision/office/CODE" is one office,
+// "#supervision/cases/CODE/0" is the first page of its cases, and "#supervision/case/CODE/17" is one of them.
 import { useState } from 'preact/hooks';
 import { call, type ReplyOf } from '../call';
 import type { About, OfficeName } from '../desk';
@@ -153,9 +153,8 @@ function Cases({ code, page }: { code: string; page: number }) {
   );
 }
 
-function Overview({ user }: { user: About['user'] }) {
+function Overview({ user, code }: { user: About['user']; code: string }) {
   const { value: overview, busy, error, reload } = useLoad(() => call('clerk overview', { by_backlog: true }));
-  const [code, setCode] = useState<string>();
   const [change, setChange] = useState<Change>();
   if (change) return <ChangeClerk asked={change} own={user?.office} onBack={() => (setChange(undefined), void reload())} />;
   if (!overview) return error ? <Trouble error={error} /> : <div aria-busy />;
@@ -167,7 +166,7 @@ function Overview({ user }: { user: About['user'] }) {
         <Heading of={code} dir="auto">
           {nameOf(office)}
         </Heading>
-        {office === own ? <Action label={t('approvals.refresh')} onClick={reload} /> : <Action label={t('records.back')} onClick={() => setCode(undefined)} />}
+        {office === own ? <Action label={t('approvals.refresh')} onClick={reload} /> : <Action label={t('records.back')} onClick={() => goTo('supervision')} />}
       </div>
       {error && <Trouble error={error} />}
       {office === own && <Recovery overview={overview} isStateWide={!user?.office} onDecided={reload} />}
@@ -175,7 +174,7 @@ function Overview({ user }: { user: About['user'] }) {
         <Totals office={office} />
         <p class="hint">{t('staff.how')}</p>
       </section>
-      {office === own && below.length > 0 && <OfficeTable offices={below} onOpen={setCode} />}
+      {office === own && below.length > 0 && <OfficeTable offices={below} onOpen={(chosen) => goTo(`supervision/office/${encodeURIComponent(chosen)}`)} />}
       <Registrations key={office.code} values={office.registrations} days={overview.days} />
       <Clerks office={office} me={user?.name} onChange={setChange} />
     </div>
@@ -185,5 +184,5 @@ function Overview({ user }: { user: About['user'] }) {
 export function Supervision({ about }: { about: About }) {
   const [[, part, code = '', place]] = useState(addressParts);
   if (part === 'case') return <OfficeCase code={decodeURIComponent(code)} id={Number(place)} />;
-  return part === 'cases' ? <Cases code={decodeURIComponent(code)} page={Number(place) || 0} /> : <Overview user={about.user} />;
+  return part === 'cases' ? <Cases code={decodeURIComponent(code)} page={Number(place) || 0} /> : <Overview user={about.user} code={decodeURIComponent(code)} />;
 }

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks';
-import type { DeskError } from '../desk';
+import { DeskError } from '../desk';
 import { hasWords, type Key, language, t } from '../words';
 
 // Status codes that mean the same to a user.
@@ -26,10 +26,16 @@ export function InEnglish({ text, folded = language !== 'en' }: { text: string; 
   );
 }
 
+/** Rethrows the error of a page that has named its record's revision. Elsewhere, `record_changed` means a lapsed request. */
+export function sayIfChanged(error: DeskError): never {
+  throw error.reason === 'record_changed' ? new DeskError(t('records.changed')) : error;
+}
+
 /** An error in the page's language: by its reason, or else by its status code, and then `detail` has the cause in English. */
 export function explain(error: Error): { sentence: string; detail?: string } {
   const { code, reason, message } = error as DeskError;
   if (message === 'desk_closed' || message === 'desk_locked') return { sentence: t(message as Key) };
+  if (reason === 'unsent') return { sentence: t('records.unsent') };
   const worded = `trouble.${reason}`;
   if (hasWords(worded)) return { sentence: t(worded) };
   if (reason?.startsWith('rejected.')) return { sentence: t('failure.rejected'), detail: message };
@@ -48,7 +54,7 @@ export function Trouble({ error, withDetail, mayPass }: { error: Error; withDeta
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => box.current?.scrollIntoView({ block: 'nearest' }), [sentence]); // The pressed button may be far from here.
   return (
-    <div ref={box} class={mayPass || (error as DeskError).reason === 'approval_needed' ? 'trouble later' : 'trouble'} role="alert">
+    <div ref={box} class={mayPass || ['approval_needed', 'unsent'].includes((error as DeskError).reason) ? 'trouble later' : 'trouble'} role="alert">
       {sentence} {detail && <InEnglish text={detail} folded={!withDetail || language !== 'en'} />}
     </div>
   );

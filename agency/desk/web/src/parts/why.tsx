@@ -7,7 +7,7 @@ export interface Why {
 }
 
 // As in office/model/act.h.
-const GROUNDS = ['error', 'duplicate', 'fraud', 'lost', 'court_order', 'holder_request', 'retention', 'death'];
+const GROUNDS = ['error', 'duplicate', 'fraud', 'lost', 'court_order', 'holder_request', 'retention', 'death', 'cessation'];
 export const MOST_CHARACTERS = 600; // 2,000 bytes in every script
 
 /** Why a record is suspended: for a clerk's ground, or for another cause. */

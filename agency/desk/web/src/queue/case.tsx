@@ -6,7 +6,7 @@ import type { CaseAnswer, ShownCase } from '../operations';
 import { Action, FinalAction } from '../parts/actions';
 import { useLoad } from '../parts/attempt';
 import { Attributes } from '../parts/attributes';
-import { numberOf, typedIn, whose } from '../parts/catalogue';
+import { labelOf, numberOf, typedIn, whose } from '../parts/catalogue';
 import { Comparison, type Side, sideOf } from '../parts/comparison';
 import { RowsInDoubt, whyInDoubt } from '../parts/doubts';
 import { Heading } from '../parts/heading';
@@ -142,6 +142,7 @@ export function CaseTask({ id, forOffice, ifClosed, onDone }: CaseProps) {
       {error && <Trouble error={error} />}
       {!one.changes && <p class="notice">{whyItWaits(one)}</p>}
       {one.not_applied && <p>{t('case.if_table_is_right')}</p>}
+      {reason === 'adoption_leftovers' && <p>{one.evidence.split(', ').map((name) => labelOf(name)).join(' · ')}</p>}
       {reason === 'duplicate_ended' && <p>{t('case.duplicate_status', { status: word('records', `status_${one.evidence}`) })}</p>}
       <OpenRequests requests={one.requests} />
       {withSurvivor && record && against ? (

@@ -40,7 +40,7 @@ export const actName = (act: string) => (STAFF_CHANGES[act] ? t(STAFF_CHANGES[ac
 
 const OVERRIDES = 'overrides: ';
 // The request itself shows these fields of its call. Any other is listed, so that a new option cannot be overlooked.
-const SHOWN_OPTIONS = ['words', 'attestation', 'id', 'notice', 'yes', 'type', 'attributes', 'set', 'answer', 'survivor', 'keep_years', 'restricted', 'adoption', 'unlinked', 'decide', 'accept_doubts', 'cause', 'reference'];
+const SHOWN_OPTIONS = ['words', 'attestation', 'id', 'notice', 'yes', 'type', 'attributes', 'set', 'answer', 'survivor', 'keep_years', 'restricted', 'adoption', 'unlinked', 'decide', 'accept_doubts', 'cause', 'reference', 'revision'];
 
 /** A row of a table, as the request has it: "PENA<CRUZ, ANA, 2024-01-12; birth_place: Quito → Ibarra". */
 const readable = (line: string) =>
@@ -146,7 +146,7 @@ export function RequestTask({ id, onDone }: { id: number; onDone: (outcome: Outc
   const [part, setPart] = useState<string>();
   if (!asked) return error ? <Trouble error={error} /> : <div aria-busy />;
   const { act, carries_out: carriesOut } = asked;
-  const hasEnded = ['values_changed', 'record_changed', 'no_such_request'].includes((error as DeskError | undefined)?.reason ?? '');
+  const hasEnded = ['values_changed', 'record_changed', 'no_such_request', 'unsent'].includes((error as DeskError | undefined)?.reason ?? '');
   const isOwn = ['asked', 'approved'].includes(asked.status);
   const waits = ['asked', 'to_approve'].includes(asked.status) || carriesOut; // A change of staff may have failed after its approval.
   const people = [...asked.new_records, ...asked.records];

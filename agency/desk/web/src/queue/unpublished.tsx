@@ -37,6 +37,7 @@ export function ReturnedTask({ row, onDone }: Props) {
   const { attestation_number: attestation } = row;
   const change = kept.operation.replace('records ', '');
   const hasForm = change === 'add' || (attestation !== null && ['correct', ...STATUS_CHANGES].includes(change));
+  const returned = kept.returned_by ? 'start.returned' : 'start.was_returned'; // The draft, which names the clerk, expires first.
   // The draft is stored first, because dismissing the request destroys its values.
   const editAgain = async () => {
     const form = change === 'add' ? newFormName() : `${change} ${attestation}`;
@@ -55,7 +56,7 @@ export function ReturnedTask({ row, onDone }: Props) {
         </p>
       )}
       {error && <Trouble error={error} />}
-      <p class="notice">{t(row.status === 'returned' ? 'start.returned' : 'start.lapsed', { request: row.id, time: time(row.time), clerk: `\u2068${kept.returned_by || '—'}\u2069` })} {whyLapsed(row)}</p>
+      <p class="notice">{t(row.status === 'returned' ? returned : 'start.lapsed', { request: row.id, time: time(row.time), clerk: `\u2068${kept.returned_by}\u2069` })} {whyLapsed(row)}</p>
       <SayWhy reason={kept.returned_because} />
       <div class="choices">
         {hasForm && <Action label={t('start.edit_again')} look="primary" disabled={busy} onClick={() => attempt(editAgain)} />}

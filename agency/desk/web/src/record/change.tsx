@@ -1,7 +1,8 @@
 // Changes one record, after saying whose it is and what will happen.
+import { useState } from 'preact/hooks';
 import type { ReplyOf } from '../call';
-import { type About, DeskError, isAway } from '../desk';
-import type { ChangeReply } from '../operations';
+import { type About, DeskError } from '../desk';
+import type { ChangeReply, FormCheck } from '../operations';
 import { Action, FinalWarning } from '../parts/actions';
 import { useAttempt } from '../parts/attempt';
 import { Busy } from '../parts/busy';
@@ -10,11 +11,11 @@ import { Changes } from '../parts/comparison';
 import type { Draft } from '../parts/drafts';
 import { ChoiceEntry, TextEntry, whyOfField } from '../parts/form';
 import { addressParts, finishAt, type Outcome } from '../parts/page_request';
-import { Trouble } from '../parts/trouble';
+import { sayIfChanged, Trouble } from '../parts/trouble';
 import { callWithVault } from '../parts/vault';
 import { AskWhy, causeName, causeNames } from '../parts/why';
 import { t, word } from '../words';
-import { AskCorrectionKind } from './correction_kind';
+import { AskCorrectionKind, AskLeftovers } from './correction_kind';
 import { callIn, settingsOf, useDraft, type Values, valuesIn } from './draft';
 import { asTyped, attributesOf } from './fields';
 import { RecordForm, useNeedsApproval } from './form';
@@ -37,13 +38,6 @@ export function outcomeOf(change: Change | 'correct', reply: Changed): Outcome {
   return { said: t(change === 'reinstate' ? 'cause.others_remain' : 'records.stays_suspended'), warnings };
 }
 
-/** Whether the vault has accepted a change whose answer was an error. It then sends that change by itself. */
-async function wasAccepted({ state, attestation_number }: ShownRecord): Promise<boolean> {
-  const found = await callWithVault('records find', { attestation: [attestation_number!] }).catch(() => undefined);
-  const now = found?.records[0]?.state;
-  return !!now?.unsent && (!state.unsent || now.status !== state.status); // An earlier change may be what waits.
-}
-
 /** A record that awaits a decision after a recovery has no page of its own. */
 const pageOf = (record: ShownRecord) => (record.undecided ? 'start' : `records/${record.attestation_number}`);
 
@@ -51,7 +45,7 @@ const pageOf = (record: ShownRecord) => (record.undecided ? 'start' : `records/$
 async function conclude(change: Change | 'correct', record: ShownRecord, sent: Promise<Changed>, discard: () => Promise<void>): Promise<void> {
   const reply = await sent.catch(async (error: DeskError) => {
     if (error.reason === 'approval_needed') return 'requested' as const;
-    if (isAway(error) && (await wasAccepted(record))) return 'unsent' as const;
+    if (error.reason === 'unsent') return 'unsent' as const;
     throw error;
   });
   await discard();
@@ -65,13 +59,13 @@ interface Props {
   about: About;
   record: ShownRecord;
   kept?: Draft;
-  /** Somebody else has replaced the version that the clerk sees. */
+  /** Somebody else has changed the record since the clerk has opened it. */
   onReplaced: () => Promise<void>;
 }
 
 const ifReplaced = (onReplaced: Props['onReplaced']) => async (error: DeskError) => {
-  if (error.reason === 'replaced') await onReplaced();
-  throw error;
+  if (['replaced', 'record_changed'].includes(error.reason)) await onReplaced();
+  return sayIfChanged(error);
 };
 
 export function Correction({ about, record, kept, onReplaced }: Props) {
@@ -86,21 +80,31 @@ export function Correction({ about, record, kept, onReplaced }: Props) {
   const values = { ...before, ...typed };
   const [was, now] = [attributesOf(type, before), attributesOf(type, values)];
   const set = Object.keys(typed).filter((name) => now[name] !== was[name]).map((name) => `${name}=${now[name] ?? ''}`);
+  const [staying, setStaying] = useState<string[]>([]);
+  const leftoversOf = ({ leftovers = [] }: FormCheck) => (draft.request.adoption || draft.request.unlinked ? leftovers : []);
   const check = async () => {
+    setStaying([]);
     if (set.length === 0) throw new DeskError(t('records.same'));
     return callWithVault('records check-correction', { attestation: [attestation], set, accept_doubts, to_correct: true }).catch(ifReplaced(onReplaced));
   };
-  const send = (isHeld: boolean) => callWithVault('records correct', { ...draft.request, attestation: [attestation], set, decide: isHeld ? decide : '', yes: true }, draft.why);
+  const submit = async (checked: FormCheck) => {
+    const open = leftoversOf(checked).filter((name) => !staying.includes(name));
+    if (open.length > 0) return open.map((name) => ({ id: `stays-${name}`, label: labelOf(name), sentence: t('records.leftover') }));
+    const stated = [...set, ...leftoversOf(checked).map((name) => `${name}=${now[name]}`)];
+    const request = { ...draft.request, attestation: [attestation], revision: record.state.revision, set: stated, decide: checked.objections ? decide : '', yes: true };
+    return conclude('correct', record, callWithVault('records correct', request, draft.why), draft.discard).catch(ifReplaced(onReplaced));
+  };
   const whoseIs = (
     <p>
       <strong dir="auto">{whose(record.attributes)}</strong> · {word('type', type)} · <bdi class="breakable">{record.number_as_registered}</bdi>
     </p>
   );
-  const answers = (_: unknown, attributes: Values) => (
+  const answers = (checked: FormCheck, attributes: Values) => (
     <>
       {whoseIs}
       <Changes type={type} before={asRegistered(record)} after={attributes} />
       <AskCorrectionKind of={draft.request} onChange={draft.change} />
+      <AskLeftovers type={type} names={leftoversOf(checked)} values={attributes} staying={staying} onStaying={setStaying} />
       <AskWhy why={draft.why} onChange={(why) => draft.change({}, why)} />
       <FinalWarning>
         <p>{t('records.correct_what')}</p>
@@ -126,7 +130,7 @@ export function Correction({ about, record, kept, onReplaced }: Props) {
       onDecide={(isDecided) => draft.change({ decide: isDecided ? 'valid' : '' })}
       check={check}
       answers={answers}
-      submit={({ objections }) => conclude('correct', record, send(!!objections), draft.discard).catch(ifReplaced(onReplaced))}
+      submit={submit}
       isFinal
       needsApproval={needsApproval}
       draft={draft}
@@ -163,7 +167,8 @@ export function StatusChange({ about, record, kept, change, onReplaced }: Props 
   const send = async () => {
     await draft.checkUnchanged();
     const own = { reinstate: splitCause(lifted), suspend: { reference: reference.trim() } }[change as string];
-    const request = { ...draft.request, ...own, attestation: [attestation], ...(!change.endsWith('restrict') && { yes: true }) };
+    const revision = change === 'restrict' ? null : record.state.revision; // Hiding a record is never too late.
+    const request = { ...draft.request, ...own, attestation: [attestation], revision, ...(!change.endsWith('restrict') && { yes: true }) };
     return conclude(change, record, callWithVault(`records ${change}`, request, draft.why), draft.discard).catch(ifReplaced(onReplaced));
   };
   const what = <p>{t(`records.${change}_what`)}</p>;

@@ -1,5 +1,7 @@
 // Whether a correction is an adoption, and what the ledger shows in each case.
+import { labelOf, shown } from '../parts/catalogue';
 import { t } from '../words';
+import type { Values } from './draft';
 
 interface Options {
   adoption?: boolean;
@@ -18,6 +20,32 @@ export function AskCorrectionKind({ of, onChange }: { of: Options; onChange: (op
           <input type="radio" name="kind" value={kind} checked={kind === kindIn(of)} onChange={() => onChange({ adoption: kind === 'adoption', unlinked: kind === 'unlinked' })} />
           <span>
             <strong>{t(`records.${kind}`)}</strong> <span class="hint">{t(`records.${kind}_shows`)}</span>
+          </span>
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+interface LeftoversProps {
+  type: string;
+  names: string[];
+  values: Values;
+  staying: string[];
+  onStaying: (names: string[]) => void;
+}
+/** Lists the values of a replaced name or parent that an adoption would keep. The clerk ticks those that stay. */
+export function AskLeftovers({ type, names, values, staying, onStaying }: LeftoversProps) {
+  if (names.length === 0) return null;
+  const toggle = (name: string) => onStaying(staying.includes(name) ? staying.filter((other) => other !== name) : [...staying, name]);
+  return (
+    <fieldset class="ticks bare explained">
+      <legend>{t('records.leftovers')}</legend>
+      {names.map((name) => (
+        <label key={name}>
+          <input type="checkbox" id={`stays-${name}`} checked={staying.includes(name)} onChange={() => toggle(name)} />
+          <span>
+            {labelOf(name)}: <bdi>{shown(type, name, values[name])}</bdi>
           </span>
         </label>
       ))}

@@ -5,7 +5,7 @@ import { Action, FinalAction } from '../parts/actions';
 import { useAttempt } from '../parts/attempt';
 import { Comparison, sideOf } from '../parts/comparison';
 import { finishAt } from '../parts/page_request';
-import { Trouble } from '../parts/trouble';
+import { sayIfChanged, Trouble } from '../parts/trouble';
 import { callWithVault } from '../parts/vault';
 import { causeNames } from '../parts/why';
 import { t } from '../words';
@@ -37,7 +37,7 @@ export function Deduplication({ record }: { record: ShownRecord }) {
   const type = record.record_type;
   const candidates = found.filter((one) => one.id !== record.id && one.record_type === type && one.state.is_current);
   const keep = async (kept: RecordView, revoked: RecordView) => {
-    const { causes } = await callWithVault('records deduplicate', { attestation: [revoked.attestation_number!], survivor: kept.attestation_number, yes: true });
+    const { causes } = await callWithVault('records deduplicate', { attestation: [revoked.attestation_number!], revision: revoked.state.revision, survivor: kept.attestation_number, yes: true }).catch(sayIfChanged);
     finishAt(`records/${kept.attestation_number}`, { said: t('duplicate.done', numbersOf(kept, revoked)), warnings: causes && [t('cause.survivor', { causes: causeNames(causes) })] });
   };
   const compare = (one: RecordView) => <Action label={t('queue.compare')} onClick={() => setOther(one)} />;
