@@ -132,12 +132,12 @@ class Outdated(Office):
         ana, ben = self.clerks('suspend', 'reinstate', 'unrestrict', 'revoke')
         self.publish(100, '--office=N', rows=1)
         record = '980000000001', '--ground=lost', '--yes'
-        revocation = self.ask('records', 'revoke', *record, *ana)
+        self.ask('records', 'revoke', *record, *ana)  # It lapses with the first change of its record.
         for act in 'suspend', 'reinstate':
             first, second = (self.ask('records', act, *record, *clerk) for clerk in (ana, ben))
             self.must('clerk', 'approve', first, '--yes', *ben)
             self.assertEqual(self.run_('clerk', 'approve', second, '--yes', *ana).json['error']['reason'], 'no_such_request')
-        self.assertEqual([one['request'] for one in self.must('clerk', 'requests')['requests']], [revocation])
+        self.assertEqual(self.must('clerk', 'requests')['requests'], [])
 
         self.must('records', 'restrict', record[0])
         for asker, approver in (ana, ben), (ben, ana):
@@ -170,8 +170,9 @@ class Outdated(Office):
         self.assertNotIn('list_outdated', self.faults())
 
         self.net.must('records', 'revoke', '980000000001', '--yes', '--profile', copy)
-        self.go_to(self.clock.days + 61 * SECOND)
+        self.clock.set(self.clock.days + 61 * SECOND)
         self.assertIn('list_outdated', self.faults())
+        self.assertLessEqual({'lists_due', 'lost_attestations'}, set(self.faults()))  # The first check has found the change.
 
         self.must('records', 'waiting', '--revoke-lost', '--yes')  # The vault must first learn of the change.
         self.must('signer', 'lists')
