@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { DeskError } from '../desk';
+import type { DeskError } from '../desk';
 import { hasWords, type Key, language, t } from '../words';
 
 // Status codes that mean the same to a user.
@@ -28,7 +28,7 @@ export function InEnglish({ text, folded = language !== 'en' }: { text: string; 
 
 /** Rethrows the error of a page that has named its record's revision. Elsewhere, `record_changed` means a lapsed request. */
 export function sayIfChanged(error: DeskError): never {
-  throw error.reason === 'record_changed' ? new DeskError(t('records.changed')) : error;
+  throw error.reason === 'record_changed' ? new Error(t('records.changed')) : error;
 }
 
 /** An error in the page's language: by its reason, or else by its status code, and then `detail` has the cause in English. */
