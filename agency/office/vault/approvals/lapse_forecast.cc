@@ -41,7 +41,7 @@ bool HasManyKinds(const Intent& intent) {
   return intent.act == Act::kPublish || intent.act == Act::kUndo;
 }
 
-// Of the requests that are bound to a revision, this concerns only those for a suspension.
+// The caller has dealt with all requests that are bound to a revision, except those for a suspension.
 Fate FateAfterRevocation(const Intent& intent, const ApprovalRequest& request) {
   if (!request.intent.is_whole) return IsBoundToVersions(request) ? Fate::kLapses : Fate::kStays;
   return !request.why.ground.empty() && intent.act == Act::kPublish ? Fate::kStays : Fate::kLapses;
