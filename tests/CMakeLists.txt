@@ -107,7 +107,7 @@ function(symbolon_process_test name)
   set_property(GLOBAL PROPERTY SYMBOLON_UNKNOWN_QUICK_TESTS ${unknown})
 endfunction()
 
-# symbolon_check(name command...): for .ci/run.
+# symbolon_check(name command...): for .ci/run, unless slow_tests.txt lists it.
 function(symbolon_check name)
   symbolon_test(${name} ${ARGN} CONFIGURATIONS checks)
   set_tests_properties(${name} PROPERTIES LABELS checks TIMEOUT 3000)
@@ -211,6 +211,9 @@ get_property(unknown GLOBAL PROPERTY SYMBOLON_UNKNOWN_QUICK_TESTS)
 if(unknown AND NOT SYMBOLON_SANITIZE)
   message(FATAL_ERROR "tests/quick_suite.cmake names tests that do not exist: ${unknown}")
 endif()
+
+symbolon_long_script(slow slow "scripts/build release sanitized generated_headers && \
+  ctest --preset release --build-config checks --tests-from-file '${CMAKE_CURRENT_SOURCE_DIR}/slow_tests.txt' --parallel $(($(nproc) + 2))")
 
 set(architecture ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/architecture)
 foreach(name rooms layers vault ownership data_protection hazards manual)

@@ -15,7 +15,11 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        command: [.ci/run, scripts/long-tests slow]
     container:
       image: debian:12
       # The tests make network namespaces and mount small disks. They also need an init process that reaps stopped nodes.
@@ -40,4 +44,4 @@ jobs:
           micromamba create --quiet --yes --prefix /opt/gcc --override-channels --channel conda-forge gxx=16
           printf '#!/bin/sh\nexec /opt/gcc/bin/g++ --sysroot=/ -idirafter /usr/include/x86_64-linux-gnu "$@"\n' >/usr/local/bin/g++
           chmod +x /usr/local/bin/g++
-      - run: .ci/run
+      - run: ${{ matrix.command }}

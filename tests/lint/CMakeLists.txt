@@ -1,4 +1,5 @@
 set(lint ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/lint.py --build ${CMAKE_BINARY_DIR})
 symbolon_check(lint.clang-tidy ${lint} clang-tidy)
+set_tests_properties(lint.clang-tidy PROPERTIES COST 1000 PROCESSORS 2)
 symbolon_check(lint.others ${lint} --except clang-tidy)
 symbolon_check(lint.gate ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/gate_test.py)

@@ -6,7 +6,7 @@ foreach(preset asan tsan)
 endforeach()
 symbolon_long_script(sanitizers asan.office "scripts/test asan -R '^unit[.]office$|^office[.]postgres|^app[.]cases|^service[.]|record_types'")
 
-# For CI, the pure modules and the parsers are compiled once more under AddressSanitizer and UBSan. Only the target `sanitized` builds them.
+# For the part `slow`, the pure modules and the parsers are compiled once more under AddressSanitizer and UBSan. Only the target `sanitized` builds them.
 
 add_custom_target(sanitized)
 add_library(sanitizers INTERFACE)
