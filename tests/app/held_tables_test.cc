@@ -419,6 +419,26 @@ TEST_F(HeldTables, AWatchedFolderCorrectsNothingAndSuspendsACancelledRecordUntil
   EXPECT_TRUE(Do(ListCases()).cases.empty());
 }
 
+TEST_F(HeldTables, AnEarlierTableLiftsNoConfirmedCancellationButANewOneDoes) {
+  Do(Night(register_, "rrrrrrv"));
+  Answer("apply");
+  Do(Night(register_));
+  EXPECT_EQ(Statuses(register_), "ssssssvv");
+  EXPECT_EQ(Waiting().revocations, 6U);
+  Do(Night(Part(0, 1)));
+  EXPECT_EQ(Statuses(register_), "vsssssvv");
+  Do(Night(register_, "vrrrrr"));
+  EXPECT_EQ(Statuses(register_), "vrrrrrvv");
+}
+
+TEST_F(HeldTables, AnEntryThatAWatchedFolderRestoresOpensACase) {
+  Drop(Night(Part(0, 1), "r"));
+  Answer("apply");
+  Drop(Night(Part(0, 1)));
+  EXPECT_EQ(Complaints(Night(Part(1, 2))), "case:restored");
+  EXPECT_EQ(Status(register_[0]), "revoked");
+}
+
 TEST_F(HeldTables, AWatchedFolderHoldsASpoiltFileWhole) {
   const Papers newborn = Births(1);
   EXPECT_TRUE(Says(Drop(Night(Joined(Changed(register_, 8), newborn))), {{"ok", false}, {"held", true}}));

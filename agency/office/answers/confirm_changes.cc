@@ -16,6 +16,7 @@
 #include "office/vault/cases/cases.h"
 #include "office/vault/cases/run_memories.h"
 #include "office/vault/records/causes.h"
+#include "office/vault/sources/publications.h"
 #include "tables/record_rules.h"
 
 namespace symbolon::office {
@@ -66,6 +67,19 @@ absl::Status SettleRows(Vault& vault, const Case& question, Case::State answer,
   return RunMemories(vault, *type, question.office).Change(question.source, edit).status();
 }
 
+// A watched folder's changes of status are those of its table, although a person has released them. So they get a
+// publication, which can be undone, and which lets a later row restore a cancelled entry. It has nothing to resume.
+absl::StatusOr<uint64_t> PublicationOfAnswer(Vault& vault, const Case& question,
+                                             const StatusChanges& statuses, uint64_t now_ms) {
+  if (std::ranges::all_of(statuses.changes, &PlannedStatus::is_provisional)) return 0;
+  ASSIGN_OR_RETURN(const identity::RecordType* const type, TypeOfQuestion(question));
+  ASSIGN_OR_RETURN(const RunMemory memory, MemoryOfQuestion(vault, question));
+  const Publication publication{.time_ms = now_ms, .type = type, .name = memory.held_tables.back().name};
+  ASSIGN_OR_RETURN(const uint64_t number, Publications(vault).Begin(publication));
+  RETURN_IF_ERROR(Executor::ApplyLocal(vault, PublicationPlan{number, Publication::kPublished}));
+  return number;
+}
+
 // The case stays open until the last change is stored, so an interrupted answer can be given again.
 absl::Status AnswerWithStatuses(Registrar& registrar, Vault& vault, const Case& question,
                                 const Intent& intent, const StatusChanges& statuses,
@@ -78,8 +92,16 @@ absl::Status AnswerWithStatuses(Registrar& registrar, Vault& vault, const Case& 
   ASSIGN_OR_RETURN(const KnownSources known, KnownSourcesOf(vault, *type));
   const OfficeLog::As as(vault.log(), AuthorFrom(vault, SourceNamed(question.source, known)));
   return Executor(registrar).ApplyInSteps(intent, [&](const ApplyStep& step) {
+    ASSIGN_OR_RETURN(const uint64_t publication,
+                     PublicationOfAnswer(vault, question, statuses, registrar.Now()));
+    const ApplyStep step_of_table = [&](Plan plan) {
+      Author author = vault.log().author();
+      author.publication = publication;
+      const OfficeLog::As of_table(vault.log(), std::move(author));
+      return step(std::move(plan));
+    };
     for (const Act act : {Act::kRevoke, Act::kSuspend, Act::kReinstate})
-      RETURN_IF_ERROR(ApplyStatuses(vault, statuses, act, step, nullptr));
+      RETURN_IF_ERROR(ApplyStatuses(vault, statuses, act, step_of_table, nullptr));
     return close();
   });
 }

@@ -113,10 +113,10 @@ std::vector<std::string> WaitingChanges::Sentences() const {
   say(revocations, CountInWords(revocations, "number", "numbers") + " would be revoked for ever.");
   say(suspensions, share(suspensions) + " would be suspended.");
   say(reinstatements, share(reinstatements) + " would be reinstated.");
-  say(misfits,
-      CountInWords(misfits, "row does", "rows do") +
-          " not fit the published records. Such a row has another person's number, repeats a record under "
-          "another number, or would change its record with a doubtful value or without --correct.");
+  say(misfits, CountInWords(misfits, "row does", "rows do") +
+                   " not fit the published records. Such a row has another person's number, repeats a record "
+                   "under another number, or would change its record with a doubtful value, without "
+                   "--correct, or in a watched folder.");
   say(new_rows, CountInWords(new_rows, "new row waits", "new rows wait") + " too.");
   say(provisional, CountInWords(provisional, "record is", "records are") + " suspended provisionally.");
   say(not_suspended, CountInWords(not_suspended, "record stays", "records stay") +

@@ -73,4 +73,20 @@ absl::StatusOr<bool> TakesBackLaterRun(Vault& vault, const TableInput& table, co
   return false;
 }
 
+void KeepConfirmedEndings(const TableInput& table, TablePlan& plan) {
+  if (table.mapping.only_statuses || std::ranges::count(table.memory.tables, plan.survey.checksum_of_cells,
+                                                        &RunMemory::Table::checksum) == 0)
+    return;
+  const auto contradicts_person = [&](const PlannedStatus& one) {
+    if (one.act != Act::kReinstate || !one.is_provisional) return false;
+    for (const RowChange& row : table.memory.HeldFor(one.number)) {
+      if (row.state != RowChange::kConfirmed || !row.EndsRecord()) continue;
+      plan.changes.still_wanted.insert(row.Key());
+      return true;
+    }
+    return false;
+  };
+  plan.statuses.Drop(contradicts_person, std::nullopt);
+}
+
 }  // namespace symbolon::office

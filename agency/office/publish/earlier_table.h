@@ -11,4 +11,8 @@ namespace symbolon::office {
 absl::StatusOr<bool> TakesBackLaterRun(Vault& vault, const TableInput& table, const TablePlan& plan,
                                        HoldReason& reason);
 
+// A person has confirmed the revocations and suspensions of a held table, and an earlier table knows nothing of them. If the
+// plan is that of an earlier table, this takes the lifting of their provisional suspensions out of it, and keeps their rows.
+void KeepConfirmedEndings(const TableInput& table, TablePlan& plan);
+
 }  // namespace symbolon::office

@@ -254,15 +254,14 @@ absl::Status FinishRun(Vault& vault, const TableInput& table, TablePlan& plan) {
 
 void ForecastHold(const TablePlan& plan, PublishSummary& summary) {
   if (!plan.limit.is_held) return;
-  summary.warnings.push_back({"", kCasePastLimit,
-                              plan.limit.reason.earlier_ms != 0
-                                  ? "This source has sent the same table before, and it would take back "
-                                    "later changes. So the whole table will "
-                                    "be held until a person confirms it."
-                                  : fmt::format("This source may now make at most {} changes of one kind, "
-                                                "and the table has more. So the whole "
-                                                "table will be held until a person confirms it.",
-                                                plan.limit.reason.limit)});
+  summary.warnings.push_back(
+      {"", kCasePastLimit,
+       plan.limit.reason.earlier_ms != 0
+           ? "This source has sent the same table before, and it would take back later changes. So the whole "
+             "table will be held until a person confirms it."
+           : fmt::format("This source may now make at most {} changes of one kind, and the table has more. "
+                         "So the whole table will be held until a person confirms it.",
+                         plan.limit.reason.limit)});
 }
 
 }  // namespace symbolon::office

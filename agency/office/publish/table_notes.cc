@@ -37,8 +37,10 @@ absl::Status TableNotes::AddForSurvivor(const ImportedRow& row, const Comparison
                            .row = std::make_shared<const HeldRecord>(std::move(values))});
   }
   // A suspension that the duplicate has already is no news. The clerk has seen it, or has had its case.
-  const bool is_known = row.status == RowStatus::kSuspended && found.returning &&
-                        !LiftableCauses(found.returning->causes, {source()}).empty();
+  // A provisional one does not count, because no applied table has asked for it.
+  const bool is_known =
+      row.status == RowStatus::kSuspended && found.returning &&
+      !std::ranges::all_of(LiftableCauses(found.returning->causes, {source()}), &Cause::is_provisional);
   if (!row.status || is_known) return absl::OkStatus();
   if (row.status == RowStatus::kSuspended) suspended_duplicates_.emplace_back(*ended, *row.record);
   return AddCasesOfSurvivor(vault_, *ended, &*row.record, source(), *row.status, for_others_);

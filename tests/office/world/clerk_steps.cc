@@ -235,7 +235,8 @@ void RevokeAfterWaiting(World& world, Entry& entry) {
     return site.application().Call(asker, revocation).status();
   });
   const bool was_good = world.judge.Surely(entry, &Fate::IsGood);
-  world.OneOf(std::array{Correct, Reissue, Suspend, Erase, SendWhatWaits})(world, entry);
+  const auto act = world.OneOf(std::array{Correct, Reissue, Suspend, Erase, SendWhatWaits});
+  act(world, entry);
   world.Check();
   world.Meet(Hazard::kWaitingRequest);
   const bool is_good = world.judge.Surely(entry, &Fate::IsGood);
@@ -245,7 +246,8 @@ void RevokeAfterWaiting(World& world, Entry& entry) {
   const app::Principal approver = site.Clerk("approver", entry.office);
   const auto requests = Must(site.application().Call(approver, app::ListRequests())).requests;
   const bool waits = std::ranges::count(requests, number, &app::RequestView::request) > 0;
-  Demand(waits || !is_good, "a request is dropped although its record is unchanged; " + entry.Title());
+  const bool is_unchanged = is_good || (act == SendWhatWaits && world.IsLive(entry));
+  Demand(waits || !is_unchanged, "a request is dropped although its record is unchanged; " + entry.Title());
   Scene scene = About(entry);
   scene.by_approver = true;
   if (waits && !world.OneIn(4))

@@ -215,8 +215,10 @@ void ExpectedRow::Settle(Effect effect, const std::string& refusal) const {
       if (fate.life == Life::kAbsent) return !may_wait_ && !MayWait(world_, entry_);
       return fate.IsLive() && ((wish_.corrects && !may_conflict) || fate.edition == entry_.edition);
     };
-    // The table has no year for a number of OpenCRVS, and a number that lacks a part is in doubt.
-    const bool is_in_doubt = refusal == "incomplete_number" && entry_.is_in_opencrvs;
+    // The table has no year for a number of OpenCRVS, and a new number that lacks a part is in doubt.
+    const bool is_in_doubt = refusal == "incomplete_number" && entry_.is_in_opencrvs &&
+                             world_.sites[entry_.site].settings.numbers_have_year &&
+                             !judge.Surely(entry_, &Fate::IsLive);
     Demand(world_.is_renumbering || is_in_doubt || !judge.Surely(entry_, is_plain),
            fmt::format("a good row is refused with {}; {}", refusal, entry_.Title()));
   } else if (status_ != "revoked") {

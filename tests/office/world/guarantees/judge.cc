@@ -65,7 +65,9 @@ void Judge::NoteDuplicate(int duplicate, int survivor) {
 void Judge::NoteDismissal(uint64_t id, const std::string& ground, const View& now) {
   const OpenCase& open = view_.cases.at(id);
   half_answered_.erase(id);
-  if (open.reason == "duplicate" && now.cases.contains(id)) half_answered_.insert(id);
+  if (open.reason == "duplicate" && now.cases.contains(id) &&
+      now.scopes.at(id).office != view_.scopes.at(id).office)
+    half_answered_.insert(id);
   if (open.record < 0) return;
   Decisions& decided = decisions_[open.record];
   decided.dismissed.insert(open);
@@ -309,7 +311,8 @@ void Judge::NoteValidRow(const Job& job, int record, const Seen& now) {
   decided.absences.erase(job.source);
   const bool is_in_doubt = job.rows.at(record).is_refused && now.causes == view_.records[record].causes;
   if (!job.is_applied || is_in_doubt) return;
-  reached_.Note(Reached::kValidRowRestores, decided.suspensions.erase(job.source + kProvisional) > 0);
+  if (!now.IsProvisionalBy(job.source) || !limits_.MayPrecedeConfirmation(job, record))
+    reached_.Note(Reached::kValidRowRestores, decided.suspensions.erase(job.source + kProvisional) > 0);
   if (!IsTooGrave(job, record)) decided.suspensions.erase(job.source);
 }
 

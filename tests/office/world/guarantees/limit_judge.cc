@@ -226,6 +226,13 @@ void LimitJudge::Run::CheckOldFile(int record) const {
                !IsMade({record, change}) || MayBeConfirmed({record, change}),
            fmt::format("limit: an old file reverses a later one; {}, {}", now_.records[record].title, name));
   };
+  const Seen& now = now_.records[record];
+  const bool is_lifted = job_.rows.at(record).status == Status::kValid && now.IsLive() &&
+                         before_.records[record].IsProvisionalBy(job_.source) &&
+                         !now.IsProvisionalBy(job_.source);
+  Demand(!is_lifted ||
+             (!IsConfirmed({record, Change::kRevocation}) && !IsConfirmed({record, Change::kSuspension})),
+         "limit: an old file overrules a confirmation; " + now.title);
   if (before_.records[record].IsLive()) check(kSuspension, Change::kLifting);
   for (const std::string& name : ChangedAttributes(before_.records[record], now_.records[record]))
     check(name, Change::kCorrection);
@@ -323,8 +330,12 @@ void LimitJudge::Run::EnterWaiting(Item item) {
       (item.second != Change::kLifting || job_.again || before_.records[item.first].IsLive());
   const bool is_settled = IsMade(item) || (was_read && !is_wanted);
   const bool may_be_confirmed = account_.confirmed.contains(item);
+  const bool outlasts_old_file = row.status == Status::kValid &&
+                                 now_.records[item.first].IsProvisionalBy(job_.source) &&
+                                 judge_.MayPrecedeConfirmation(job_, item.first) &&
+                                 (item.second == Change::kRevocation || item.second == Change::kSuspension);
   for (Question* const question : {&account_.asked, &account_.confirmed, &account_.released}) {
-    if (is_settled) question->erase(item);
+    if (is_settled && (question != &account_.confirmed || !outlasts_old_file)) question->erase(item);
     if (question->contains(item)) question->at(item).is_sure = false;
   }
   if (job_.is_held && item.second == Change::kCorrection && row.is_refused)
@@ -409,6 +420,12 @@ bool LimitJudge::MayAwaitTable(const std::string& source, int record) const {
   const Account& account = accounts_.at(source);
   return account.awaiting.contains(record) || HasEnding(account.confirmed, record) ||
          HasEnding(account.released, record);
+}
+
+bool LimitJudge::MayPrecedeConfirmation(const Job& job, int record) const {
+  const auto account = accounts_.find(job.source);
+  return !job.only_statuses && account != accounts_.end() && account->second.first_sent.contains(job.table) &&
+         HasEnding(account->second.confirmed, record);
 }
 
 LimitJudge::Question LimitJudge::LetThrough(const std::string& source, const View& view) {

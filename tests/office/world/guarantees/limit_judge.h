@@ -37,6 +37,8 @@ class LimitJudge {
   bool MayHaveKeptValue(const std::string& source, const std::string& cells) const;
   // Whether a person may have let a table through that settles the record's provisional suspension when it comes again.
   bool MayAwaitTable(const std::string& source, int record) const;
+  // Whether the job's table has come before, and a person may since have confirmed that the record ends.
+  bool MayPrecedeConfirmation(const Job& job, int record) const;
 
   void NoteHours(int hours) { hour_ += hours; }
   // These note the three answers. `view` has the records as they are published.
