@@ -189,7 +189,8 @@ void PrintProposal(const Console& console, const app::TableRequest& options,
       options.answer.empty() && MayAskAboutMapping(console, options) ? office::Answers() : answers);
   PrintDoubts(console, proposal, options.keep_years.has_value());
   if (mapping.ok() && !mapping->open_lines.empty())
-    console.Doubtful("Nothing can be published with it until the questions marked (required) are answered");
+    console.Doubtful(
+        "Nothing can be published with it until you answer the questions that the file marks as (required)");
 }
 
 }  // namespace

@@ -122,7 +122,7 @@ class RecordReader {
   absl::StatusOr<std::vector<Refusal>> Warnings();
   // After the first call of Next().
   const Table& table() const { return *table_; }
-  const std::unordered_map<std::string, size_t>& positions() const { return positions_; }
+  const ColumnPositions& positions() const { return positions_; }
   // Whether a good row has anything but a placeholder for the field. Thread-safe.
   static bool IsFilled(const RowInWork& row, const FieldMapping& field) {
     return row.mapper_->IsFilled(row.cells.fields, field);
@@ -155,7 +155,7 @@ class RecordReader {
   std::unique_ptr<Table> table_;  // null: not opened yet
   RowInWork next_;                // of Next()
   uint64_t rows_ = 0;
-  std::unordered_map<std::string, size_t> positions_;  // of the mapping's columns
+  ColumnPositions positions_;  // of the mapping's columns
   std::vector<ColumnCheck> checks_;
   std::vector<size_t> checked_positions_;
   std::optional<TableWarnings> warnings_;

@@ -2,6 +2,7 @@
 // A mapping file says how the columns of an export become the slots of a record type (docs/specification/records.md section
 // 3). The registry writes it in TOML. The whole file is checked before any row is read.
 
+#include <absl/container/flat_hash_map.h>
 #include <absl/status/statusor.h>
 
 #include <map>
@@ -23,6 +24,9 @@ inline constexpr size_t kMaxMappingBytes = 1 << 20;
 
 // ParseMapping converts the files of earlier versions, so no other code knows them.
 inline constexpr int kMappingVersion = 4;
+
+// The positions of a table's columns, by their names.
+using ColumnPositions = absl::flat_hash_map<std::string, size_t>;
 
 inline bool HoldsDate(const identity::Slot& slot) {
   return slot.type == identity::ValueType::kDate || slot.type == identity::ValueType::kPartialDate ||

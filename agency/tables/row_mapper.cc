@@ -52,10 +52,6 @@ bool IsPlaceholder(const Mapping& mapping, const FieldMapping& field, const Byte
   return std::ranges::count(mapping.placeholders, text) + std::ranges::count(field.placeholders, text) > 0;
 }
 
-bool HoldsName(const identity::Slot& slot) {
-  return slot.type == identity::ValueType::kName || slot.type == identity::ValueType::kLatinName;
-}
-
 // A constant and a table of values give days.
 bool IsCountedStay(const FieldMapping& field) {
   return field.slot->type == identity::ValueType::kInteger && field.slot->name == "stay_days" &&
@@ -73,8 +69,8 @@ bool MayBeYearAsDay(ByteView date, ByteView raw) {
 
 }  // namespace
 
-RowMapper::RowMapper(const Mapping& mapping, const std::unordered_map<std::string, size_t>& header,
-                     int current_year, ChipReader read_chip)
+RowMapper::RowMapper(const Mapping& mapping, const ColumnPositions& header, int current_year,
+                     ChipReader read_chip)
     : mapping_(mapping), header_(header), current_year_(current_year), read_chip_(std::move(read_chip)) {
   for (const std::string& text : mapping.placeholders) like_none_.insert(absl::AsciiStrToUpper(text));
   for (const FieldMapping& field : mapping.fields) {
@@ -199,9 +195,12 @@ class RowMapper::Row {
                return one.reason == identity::RejectCode::kLooksLikeNone && one.column == Reported(*slot);
              });
     };
-    if (person.family == nullptr || person.given == nullptr ||
-        may_be_none(person.family) == may_be_none(person.given))
-      return;
+    if (person.family == nullptr || person.given == nullptr) return;
+    if (AreDividedWordsForNone(ValueOf(*person.family), ValueOf(*person.given))) {
+      for (const identity::Slot* const slot : {person.family, person.given})
+        Warn(Reported(*slot), identity::RejectCode::kLooksLikeNone);
+    }
+    if (may_be_none(person.family) == may_be_none(person.given)) return;
     const FieldMapping* kept = mapper_.mapping_.Find(*person.family);
     const FieldMapping* emptied = mapper_.mapping_.Find(*person.given);
     if (may_be_none(person.family)) std::swap(kept, emptied);
@@ -350,10 +349,8 @@ class RowMapper::Row {
     if (type == identity::ValueType::kPastCountry || type == identity::ValueType::kCountry) {
       if (text == "NA") Warn(column, identity::RejectCode::kCountryOrNone);
     }
-    if (type != identity::ValueType::kName && type != identity::ValueType::kLatinName &&
-        type != identity::ValueType::kText)
-      return;
     const bool is_name = HoldsName(*field.slot);
+    if (!is_name && type != identity::ValueType::kText) return;
     std::optional<identity::RejectCode> doubt = DoubtOfWords(text, is_name);
     if (!mapper_.like_none_.empty() && doubt != identity::RejectCode::kDamagedLetters &&
         mapper_.like_none_.contains(absl::AsciiStrToUpper(text)))

@@ -8,7 +8,6 @@
 #include <span>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <vector>
 
 #include "identity/canonical/value.h"
@@ -51,8 +50,7 @@ class RowMapper {
   // `header` has the position of every column that `mapping` uses, by its name as CanonicalText() gives
   // it. Both must live as long as this object. `current_year` decides the century of birth dates in the
   // format MRZ.
-  RowMapper(const Mapping& mapping, const std::unordered_map<std::string, size_t>& header, int current_year,
-            ChipReader read_chip);
+  RowMapper(const Mapping& mapping, const ColumnPositions& header, int current_year, ChipReader read_chip);
 
   // Sets the slots of `record` from the cells of a row, and then the derived slots. Sets `key` to the number in
   // the key slot with its parts (NumberInParts). Appends to `refusals`, in slot order and without lines, and to
@@ -71,7 +69,7 @@ class RowMapper {
   class Row;
 
   const Mapping& mapping_;
-  const std::unordered_map<std::string, size_t>& header_;
+  const ColumnPositions& header_;
   int current_year_;
   ChipReader read_chip_;
   absl::flat_hash_set<std::string> like_none_;  // the placeholders in upper case

@@ -1,10 +1,10 @@
 #include "tables/table_warnings.h"
 
+#include <absl/container/flat_hash_set.h>
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_replace.h>
 
 #include <algorithm>
-#include <unordered_set>
 
 #include "tables/text/cell_guess.h"
 #include "tables/text/column_meaning.h"
@@ -48,6 +48,7 @@ std::string WhoseDetailsAreWithdrawn(const std::string& heading) {
 }  // namespace
 
 bool IsMarkedCell(const std::string& cell, bool is_number) {
+  if (std::ranges::all_of(cell, absl::ascii_isalnum)) return false;  // Most cells are a single word.
   if (cell.contains("\u0336")) return true;
   for (const char* const word : {" VOID", " CANCELLED", " DUPLICATE", " DELETED"}) {
     if (cell.ends_with(word)) return true;
@@ -74,28 +75,27 @@ bool MayBeRounded(ByteView number) {
 
 bool IsDittoMark(std::string_view text, bool among_names) {
   constexpr size_t kLongestMark = 16, kLongestShortForm = 5;
-  static const std::unordered_set<std::string> words = {
+  static const absl::flat_hash_set<std::string> words = {
       "ditto", "dito", "idem", "ibid", "ibidem", "same", "as above", "same as above",
       "do.",   "id.",  "ídem", "同上", "то же",  "тоже", "نفسه",     "ঐ"};
   if (text.empty() || text.size() > kLongestMark || absl::ascii_isdigit(text[0])) return false;
-  const std::string cell(text);
-  if (words.contains(absl::AsciiStrToLower(cell))) return true;
+  if (words.contains(absl::AsciiStrToLower({text.data(), text.size()}))) return true;
   if (absl::ascii_isupper(text[0])) return false;
   if (text.size() > 2 && text.starts_with('-') && text.ends_with('-') &&
       absl::ascii_isalpha(text[text.size() / 2]))
     return true;
-  const std::string plain = absl::StrReplaceAll(cell, {{"〃", "\""},
-                                                       {"„", "\""},
-                                                       {"“", "\""},
-                                                       {"”", "\""},
-                                                       {"″", "\""},
-                                                       {"«", "\""},
-                                                       {"»", "\""},
-                                                       {"''", "\""},
-                                                       {",,", "\""},
-                                                       {"//", "\""},
-                                                       {"–", "-"},
-                                                       {"—", "-"}});
+  const std::string plain = absl::StrReplaceAll(std::string(text), {{"〃", "\""},
+                                                                    {"„", "\""},
+                                                                    {"“", "\""},
+                                                                    {"”", "\""},
+                                                                    {"″", "\""},
+                                                                    {"«", "\""},
+                                                                    {"»", "\""},
+                                                                    {"''", "\""},
+                                                                    {",,", "\""},
+                                                                    {"//", "\""},
+                                                                    {"–", "-"},
+                                                                    {"—", "-"}});
   if (plain.contains('"')) return plain.find_first_not_of("\"-. ") == std::string::npos;
   // In whatever language: "sama", "jw."
   return among_names && text.size() <= kLongestShortForm && absl::ascii_islower(text[0]) &&
@@ -104,7 +104,7 @@ bool IsDittoMark(std::string_view text, bool among_names) {
 }
 
 TableWarnings::TableWarnings(const Mapping& mapping, const std::vector<std::string>& header,
-                             const std::unordered_map<std::string, size_t>& positions)
+                             const ColumnPositions& positions)
     : names_sheet_(!mapping.table.sheet.empty()), key_(&mapping.type->slots[mapping.type->key_slot]) {
   for (const FieldMapping& field : mapping.fields) {
     const identity::Slot* const slot = field.slot;
@@ -141,15 +141,14 @@ void TableWarnings::OfRow(const TableRow& row, std::vector<Refusal>& warnings) c
   if (row.doubt) warnings.push_back({0, "", *row.doubt});
   AddWithdrawn(row, warnings);
   const auto has_words = [](const Column& column) {
-    return column.slot->type == ValueType::kName || column.slot->type == ValueType::kLatinName ||
-           column.slot->type == ValueType::kText;
+    return HoldsName(*column.slot) || column.slot->type == ValueType::kText;
   };
   const bool has_capital = std::ranges::any_of(columns_, [&](const Column& column) {
     return has_words(column) && absl::ascii_isupper(row.fields[column.position][0]);
   });
   for (const Column& column : columns_) {
-    const bool is_name = column.slot->type == ValueType::kName || column.slot->type == ValueType::kLatinName;
-    if ((column.slot == key_ || is_name) && IsMarkedCell(row.fields[column.position], column.slot == key_)) {
+    if ((column.slot == key_ || HoldsName(*column.slot)) &&
+        IsMarkedCell(row.fields[column.position], column.slot == key_)) {
       // The mark is no title or sign, so it costs one question.
       std::erase_if(warnings, [&](const Refusal& one) {
         return one.column == column.name &&

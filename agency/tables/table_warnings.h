@@ -3,7 +3,6 @@
 // about patterns across rows.
 
 #include <string>
-#include <unordered_map>
 #include <vector>
 
 #include "tables/row_mapper.h"
@@ -23,7 +22,7 @@ class TableWarnings {
  public:
   // `positions` must give the index of every column that the mapping reads.
   TableWarnings(const Mapping& mapping, const std::vector<std::string>& header,
-                const std::unordered_map<std::string, size_t>& positions);
+                const ColumnPositions& positions);
 
   // Appends the warnings about one row, without line numbers. The type Refusal serves for warnings as well as for
   // rejected rows. Thread-safe.

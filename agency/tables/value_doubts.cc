@@ -8,6 +8,7 @@
 #include "identity/canonical/latin_name.h"
 #include "identity/canonical/name_titles.h"
 #include "tables/mapping.h"
+#include "tables/name_slots.h"
 #include "tables/table_warnings.h"
 #include "tables/text/cell_guess.h"
 #include "tables/text/damaged_letters.h"
@@ -31,7 +32,9 @@ bool IsWordForNone(ByteView text) {
                                             "(BLANK)",
                                             "-",
                                             "--",
-                                            "XXX",
+                                            "N.N.",
+                                            "N. N.",
+                                            "PND",
                                             "TBD",
                                             "TBC",
                                             "DETAILS NOT AVAILABLE",
@@ -56,8 +59,9 @@ bool IsWordForNone(ByteView text) {
     }
     return all;
   }();
-  return IsProgramsNone(text) || words.contains(absl::AsciiStrToUpper(std::string(text))) ||
-         IsWordForUnknown(text);
+  const std::string upper = absl::AsciiStrToUpper({text.data(), text.size()});
+  const bool is_crossed_out = upper.size() >= 3 && upper.find_first_not_of('X') == std::string::npos;
+  return is_crossed_out || IsProgramsNone(text) || words.contains(upper) || IsWordForUnknown(text);
 }
 
 std::optional<identity::RejectCode> DoubtOfName(const Bytes& name) {
@@ -116,6 +120,16 @@ std::optional<identity::RejectCode> DoubtOfWords(ByteView text, bool is_name) {
   return std::nullopt;
 }
 
+bool AreDividedWordsForNone(ByteView family, ByteView given) {
+  const auto is_phrase = [](ByteView first, ByteView second) {
+    // Such a phrase begins with a short word for "not" or "without". That spares most names the search.
+    constexpr size_t kLongestDenial = sizeof "нет" - 1;
+    return !first.empty() && first.size() <= kLongestDenial && !second.empty() &&
+           IsWordForNone(Bytes(first).append(" ").append(second));
+  };
+  return is_phrase(family, given) || is_phrase(given, family);
+}
+
 std::vector<identity::Finding> DoubtsOfValues(const identity::Record& record, ByteView number) {
   // A machine-readable zone confirms the dates and the Latin names.
   const bool has_zone = std::ranges::any_of(record.type->slots, [&](const identity::Slot& slot) {
@@ -127,6 +141,13 @@ std::vector<identity::Finding> DoubtsOfValues(const identity::Record& record, By
         (has_zone && (HoldsDate(slot) || slot.type == identity::ValueType::kLatinName)))
       continue;
     if (const auto doubt = DoubtOfValue(record, slot, number)) doubts.push_back({&slot, *doubt});
+  }
+  for (const NameSlots& person : PeopleOf(*record.type)) {
+    if (person.family == nullptr || person.given == nullptr ||
+        !AreDividedWordsForNone(record.Get(person.family->name), record.Get(person.given->name)))
+      continue;
+    for (const identity::Slot* const slot : {person.family, person.given})
+      doubts.push_back({slot, identity::RejectCode::kLooksLikeNone});
   }
   return doubts;
 }

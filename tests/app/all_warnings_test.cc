@@ -103,6 +103,7 @@ class AllWarnings : public NightlyJobs {
         {"stand_in_date", {Birth({{"birth_date", "1900-01-01"}})}},
         {"year_as_day", {Birth({{"birth_date", "1905-06-09"}})}},
         {"looks_like_none", {Birth({{"family_name", "NULL"}})}},
+        {"looks_like_none", {Birth({{"father_family_name", "KNOWN"}, {"father_given_name", "NOT"}})}},
         {"half_unknown", {Birth({{"mother_given_name", "Mary UNKNOWN"}})}},
         {"half_unknown", {Birth({{"father_family_name", "Unknown MARLICK"}})}},
         {"half_unknown", {Birth({{"father_family_name", "D/o Mohan Belhare"}})}},

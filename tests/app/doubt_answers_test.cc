@@ -232,7 +232,8 @@ TEST_F(DoubtAnswers, APublishedEntryThatIsMarkedAsCancelledGetsACase) {
 TEST_F(DoubtAnswers, OtherWordsForNoneAndMarksHoldTheirRowsToo) {
   Papers rows;
   for (const char* const text :
-       {"Null", "N/K", "Illegible", "NIEZNANE", "нет данных", "غير متوفر", "Kamau VOID"})
+       {"Null", "N/K", "Illegible", "NIEZNANE", "нет данных", "غير متوفر", "Kamau VOID", "XXXX", "N.N.",
+        "Withheld", "Onbekend", "neznámý", "сведений нет"})
     rows.push_back(Child(text));
   EXPECT_EQ(Do(Night(rows)).in_doubt, rows.size());
 }

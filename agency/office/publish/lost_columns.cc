@@ -16,9 +16,7 @@ namespace symbolon::office {
 
 LostColumns::LostColumns(const Mapping& mapping) {
   for (const FieldMapping& field : mapping.fields) {
-    const identity::ValueType type = field.slot->type;
-    if ((type == identity::ValueType::kName || type == identity::ValueType::kLatinName) &&
-        !field.columns.empty() && !mapping.only_statuses)
+    if (HoldsName(*field.slot) && !field.columns.empty() && !mapping.only_statuses)
       empty_.push_back({&field});
   }
 }

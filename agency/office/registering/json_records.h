@@ -7,7 +7,6 @@
 #include <functional>
 #include <memory>
 #include <string>
-#include <unordered_map>
 #include <vector>
 
 #include "tables/importer.h"
@@ -33,7 +32,7 @@ class JsonRecords {
 
   const Mapping mapping_;
   std::vector<std::string> columns_;
-  std::unordered_map<std::string, size_t> positions_;
+  ColumnPositions positions_;
   RowMapper mapper_;
 };
 

@@ -22,20 +22,16 @@ std::string_view PersonOf(const Slot& slot) {
   return "";
 }
 
-bool IsNameSlot(const Slot& slot) {
-  return slot.type == identity::ValueType::kName || slot.type == identity::ValueType::kLatinName;
-}
-
 // A relative is replaced as a whole. A subject keeps their birth and the names that do not change, but a personal number
 // or a further name would lead to the former identity.
 bool BelongsToReplaced(const Slot& slot, const Slot& changed) {
   const std::string_view person = PersonOf(slot);
   if (person != PersonOf(changed)) return false;
   if (!person.empty() && !person.starts_with("party_")) return true;
-  if (!IsNameSlot(changed)) return false;
+  if (!HoldsName(changed)) return false;
   const auto without_script = [](std::string_view name) { return name.substr(0, name.find("_latin")); };
   const std::string_view name = without_script(slot.name).substr(person.size());
-  const bool is_further_name = IsNameSlot(slot) && name != "family_name" && name != "given_name";
+  const bool is_further_name = HoldsName(slot) && name != "family_name" && name != "given_name";
   return name == "personal_number" || is_further_name ||
          without_script(slot.name) == without_script(changed.name);
 }
@@ -84,12 +80,12 @@ std::vector<std::string_view> LeftoversOfAdoption(const HeldRecord& adopted) {
 
 absl::Status CheckNoLeftovers(const std::vector<std::string_view>& leftovers) {
   if (leftovers.empty()) return absl::OkStatus();
-  return WithReason(absl::InvalidArgumentError(fmt::format(
-                        "nothing was changed, because the new certificate would still show values that "
-                        "belong to a replaced name or "
-                        "parent: {}. Give each its new value, or an empty one, or repeat it if it stays",
-                        fmt::join(leftovers, ", "))),
-                    kAdoptionLeftovers);
+  return WithReason(
+      absl::InvalidArgumentError(fmt::format(
+          "nothing was changed, because the new certificate would still show values that belong to a "
+          "replaced name or parent: {}. Give each its new value, or an empty one, or repeat it if it stays",
+          fmt::join(leftovers, ", "))),
+      kAdoptionLeftovers);
 }
 
 }  // namespace symbolon::office

@@ -51,7 +51,8 @@ std::vector<const ColumnFacts*> DateColumnsInOrder(const std::vector<const Colum
                                                    size_t rows) {
   std::vector<std::pair<std::vector<Bytes>, const ColumnFacts*>> dates;
   for (const ColumnFacts* const facts : columns) {
-    if (!facts->date.format.empty() && !facts->date.may_be_numbers && facts->column->filled * 2 > rows)
+    if (!facts->date.format.empty() && !facts->date.may_be_numbers && facts->column->filled * 2 > rows &&
+        !NamesCancellation(facts->column->name))
       dates.emplace_back(SortedDays(*facts), facts);
   }
   std::ranges::sort(dates);

@@ -8,7 +8,6 @@
 #include <absl/container/flat_hash_map.h>
 
 #include <string>
-#include <unordered_map>
 #include <vector>
 
 #include "tables/proposal/proposal.h"
@@ -44,8 +43,7 @@ struct ColumnChange {
 class ColumnWatch {
  public:
   // `read` has the positions of the columns that the mapping reads. All arguments must outlive this object.
-  ColumnWatch(const Mapping& mapping, const std::vector<std::string>& header,
-              const std::unordered_map<std::string, size_t>& read)
+  ColumnWatch(const Mapping& mapping, const std::vector<std::string>& header, const ColumnPositions& read)
       : mapping_(mapping), header_(header), read_(read) {}
 
   // Call it for each row whose status is valid. `place` identifies the row in ColumnChange::new_rows. `is_new` says
@@ -75,7 +73,7 @@ class ColumnWatch {
 
   const Mapping& mapping_;
   const std::vector<std::string>& header_;
-  const std::unordered_map<std::string, size_t>& read_;
+  const ColumnPositions& read_;
   std::vector<Column> columns_;
   size_t width_ = 0, rows_ = 0;
 };

@@ -107,8 +107,7 @@ bool FitsCells(const identity::Slot& slot, const ColumnFacts& facts) {
 }
 
 bool MayHaveParts(const identity::Slot& slot, const identity::RecordType& type) {
-  return slot.type == identity::ValueType::kName || slot.type == identity::ValueType::kLatinName ||
-         slot.type == identity::ValueType::kMrz || slot.number == type.key_slot;
+  return HoldsName(slot) || slot.type == identity::ValueType::kMrz || slot.number == type.key_slot;
 }
 
 // Whether the column may have a further part of the name of whom the record is about, by its heading or its place.

@@ -37,8 +37,7 @@ std::vector<std::string> CellsToJoin(const ProposedField& field, const TableSamp
 // Leaves only one of any two columns that have the same name.
 absl::Status AskAboutSpellings(const std::vector<ColumnFacts>& columns, const ProposalOptions& options,
                                ProposedField& field, Proposal& proposal) {
-  const bool is_name =
-      field.slot->type == identity::ValueType::kName || field.slot->type == identity::ValueType::kLatinName;
+  const bool is_name = HoldsName(*field.slot);
   if (!is_name || IsSettled(field, options)) return absl::OkStatus();
   const auto facts_of = [&](const std::string& name) {
     return std::ranges::find(columns, name, [](const ColumnFacts& facts) { return facts.column->name; });

@@ -289,8 +289,7 @@ absl::Status AskAboutTitles(const ProposalOptions& options, Proposal& proposal) 
   Question question{.kind = Question::Kind::kTitles, .id = "titles", .answer = "remove"};
   std::vector<ProposedField*> with_titles;
   for (ProposedField& field : proposal.fields) {
-    const bool is_name =
-        field.slot->type == identity::ValueType::kName || field.slot->type == identity::ValueType::kLatinName;
+    const bool is_name = HoldsName(*field.slot);
     if (!is_name || (field.is_remembered && !options.answers.contains(question.id))) continue;
     for (const SampleColumn& column : proposal.table.columns) {
       if (std::ranges::count(field.columns, column.name) == 0) continue;

@@ -29,8 +29,7 @@ constexpr size_t kMostRelativesAsked = 5;  // in each column; the others stay do
 // Returns the texts of the field's column that would be published.
 std::vector<std::string> NamesIn(const std::string& column, const ProposedField& field,
                                  const Proposal& proposal) {
-  const bool is_name =
-      field.slot->type == identity::ValueType::kName || field.slot->type == identity::ValueType::kLatinName;
+  const bool is_name = HoldsName(*field.slot);
   const auto found = std::ranges::find(proposal.table.columns, column, &SampleColumn::name);
   std::vector<std::string> names;
   if (!is_name || !field.values.empty() || found == proposal.table.columns.end()) return names;

@@ -1,5 +1,6 @@
 #include "tables/text/odd_names.h"
 
+#include <absl/container/flat_hash_set.h>
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_split.h>
 
@@ -28,29 +29,25 @@ constexpr std::string_view kClickSigns = "!/|#=";
 // These two lists have the languages of vocabulary.cc, in its order. Each word for a relative is a single one.
 constexpr std::string_view kRelatives =
     "father,fathers,mother,mothers,parent,parents,husband,wife,spouse,père,mère,époux,épouse,mari,conjoint,"
-    "conjointe,"
-    "padre,madre,padres,esposo,esposa,marido,cónyuge,progenitor,pai,mãe,pais,cônjuge,genitor,genitora,"
-    "أب,الأب,أم,الأم,والد,الوالد,والدة,الوالدة,الوالدين,الأبوين,زوج,الزوج,زوجة,الزوجة,บิดา,มารดา,พ่อ,แม่,สามี,"
-    "ภรรยา,คู่สมรส,"
-    "পিতা,পিতার,মাতা,মাতার,বাবা,বাবার,মা,মায়ের,স্বামী,স্ত্রী,cha,bố,mẹ,chồng,vợ,ama,ina,tatay,nanay,magulang,"
-    "asawa,"
-    "baba,mama,mzazi,wazazi,mume,mke,ayah,bapak,ibu,suami,istri,vater,mutter,eltern,ehemann,ehefrau,"
-    "genitore,genitori,marito,moglie,coniuge,отец,отце,мать,матери,родители,муж,жена,babası,anne,annesi,"
-    "पिता,माता,पति,पत्नी,父,母,配偶";
+    "conjointe,padre,madre,padres,esposo,esposa,marido,cónyuge,progenitor,pai,mãe,pais,cônjuge,genitor,"
+    "genitora,أب,الأب,أم,الأم,والد,الوالد,والدة,الوالدة,الوالدين,الأبوين,زوج,الزوج,زوجة,الزوجة,บิดา,มารดา,พ่อ,"
+    "แม่,สามี,ภรรยา,คู่สมรส,পিতা,পিতার,মাতা,মাতার,বাবা,বাবার,মা,মায়ের,স্বামী,স্ত্রী,cha,bố,mẹ,chồng,vợ,ama,ina,"
+    "tatay,nanay,magulang,asawa,baba,mama,mzazi,wazazi,mume,mke,ayah,bapak,ibu,suami,istri,vater,mutter,"
+    "eltern,ehemann,ehefrau,genitore,genitori,marito,moglie,coniuge,отец,отце,мать,матери,родители,муж,жена,"
+    "babası,anne,annesi,पिता,माता,पति,पत्नी,父,母,配偶";
 // These add to the vocabulary's words for "none". More words in that row would change the mappings that jobs propose.
 constexpr std::string_view kMoreWordsForUnknown =
     "unk,unnamed,unidentified,undisclosed,unspecified,not named,not listed,not "
-    "available,inconnus,inconnues,non désigné,"
-    "non désignée,non déclarée,desconocidos,ignorada,no conocido,no conocida,no identificado,no identificada,"
-    "incógnita,incógnitos,desconhecidos,não declarada,مجهولة,غير معروفة,غير معلوم,ไม่ระบุ,không xác định,không "
-    "biết,"
-    "di alam,hindi kilala,di kilala,hajulikani,hawajulikani,asiyejulikana,tidak "
-    "dikenal,unbekannt,unbekannter,unbekannte,"
-    "ignoto,ignota,ignoti,sconosciuto,sconosciuta,неизвестен,неизвестна,неизвестны,неизвестно,неизвестный,"
-    "неизвестная,"
-    "не установлен,не установлена,не указан,не указана,нет "
-    "сведений,нет данных,غير متوفر,غير متوفرة,nieznany,nieznana,nieznane,brak danych,"
-    "bilinmiyor,bilinmeyen,belirsiz,meçhul,अज्ञात,不详,不詳,不明,未知";
+    "available,inconnus,inconnues,non désigné,non désignée,non déclarée,desconocidos,ignorada,no conocido,no "
+    "conocida,no identificado,no identificada,incógnita,incógnitos,desconhecidos,não declarada,مجهولة,غير "
+    "معروفة,غير معلوم,ไม่ระบุ,không xác định,không biết,di alam,hindi kilala,di "
+    "kilala,hajulikani,hawajulikani,asiyejulikana,tidak "
+    "dikenal,unbekannt,unbekannter,unbekannte,ignoto,ignota,ignoti,sconosciuto,sconosciuta,неизвестен,"
+    "неизвестна,неизвестны,неизвестно,неизвестный,неизвестная,не установлен,не установлена,не указан,не "
+    "указана,нет сведений,нет данных,غير متوفر,غير متوفرة,nieznany,nieznana,nieznane,brak "
+    "danych,bilinmiyor,bilinmeyen,belirsiz,meçhul,onbekend,ismeretlen,neznámý,neznámá,neznámo,nezjištěno,"
+    "nezistené,necunoscut,necunoscută,nepoznat,nepoznata,nepoznato,okänd,ukjent,ukendt,tuntematon,άγνωστος,"
+    "άγνωστη,невідомо,прочерк,сведений нет,данных нет,refused,withheld,declined,अज्ञात,不详,不詳,不明,未知";
 
 // Any byte beyond ASCII counts, because it is a letter or an apostrophe far more often than not.
 bool BelongsToWord(char c) {
@@ -159,7 +156,7 @@ class KinWords {
   // The second lookup spares most names their PlainWords().
   bool IsUnknown(std::string_view text) const {
     if (!std::ranges::all_of(text, absl::ascii_isascii)) return whole_.contains(PlainWords(text));
-    return whole_in_ascii_.contains(absl::AsciiStrToUpper(std::string(text)));
+    return whole_in_ascii_.contains(absl::AsciiStrToUpper({text.data(), text.size()}));
   }
   // It is fast enough for every name, and finds only the phrases that are no names themselves.
   bool HasPlainUnknown(std::u32string_view words) const {
@@ -175,7 +172,7 @@ class KinWords {
   std::set<std::u32string, std::less<>> relatives_;
   std::vector<std::u32string> relatives_without_spaces_, unknown_;
   std::unordered_set<std::u32string> whole_;
-  std::unordered_set<std::string> whole_in_ascii_;
+  absl::flat_hash_set<std::string> whole_in_ascii_;
   std::unordered_multimap<std::u32string_view, std::u32string_view>
       unknown_by_first_word_;  // views of `unknown_`
 };

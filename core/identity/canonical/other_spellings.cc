@@ -165,8 +165,7 @@ NameGuesses GuessesAtPaper(ByteView family, ByteView given) {
 std::vector<Record> RespelledPapers(const Record& paper) {
   Record nameless = paper;
   for (const Slot& slot : paper.type->slots) {
-    if (slot.type == ValueType::kName || slot.type == ValueType::kLatinName)
-      nameless.values[slot.number].reset();
+    if (HoldsName(slot)) nameless.values[slot.number].reset();
   }
   std::vector<std::string> families = CertificateLines(*paper.type);
   std::erase_if(families, [](const std::string& line) { return !line.ends_with("family_name"); });
@@ -250,7 +249,7 @@ std::vector<Record> RespelledPeople(const LookupProfile& profile, const Record& 
 Record WithPlainNames(Record person) {
   for (const Slot& slot : person.type->slots) {
     std::optional<Bytes>& name = person.values[slot.number];
-    if (!name || (slot.type != ValueType::kName && slot.type != ValueType::kLatinName)) continue;
+    if (!name || !HoldsName(slot)) continue;
     const bool is_latin = slot.type == ValueType::kLatinName;
     const Bytes plain(WithoutTitles(is_latin ? absl::StrReplaceAll(*name, {{"<", " "}}) : *name));
     if (!plain.empty()) name = is_latin ? absl::StrReplaceAll(plain, {{" ", "<"}}) : plain;

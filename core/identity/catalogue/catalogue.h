@@ -64,6 +64,11 @@ struct Slot {
   std::optional<Formula> formula = std::nullopt;       // of kDerived, which cannot be without one
 };
 
+// Tells whether the slot has a name, in its own script or in Latin letters.
+inline bool HoldsName(const Slot& slot) {
+  return slot.type == ValueType::kName || slot.type == ValueType::kLatinName;
+}
+
 struct RecordType {
   uint16_t type;
   uint8_t version;

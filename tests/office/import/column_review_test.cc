@@ -72,6 +72,15 @@ TEST_F(ColumnsOfPerson, OnlyChoicesThatFitTheCellsComeFirst) {
   EXPECT_THAT(fitting, ::testing::ElementsAre("", "birth_date", "registration_date"));
 }
 
+TEST(MarriageDate, IsNotGuessedFromAColumnOfCancellations) {
+  const std::string table =
+      "Entry No,Date of registration,Groom surname,Bride surname,Cancelled\n1,15/07/2020,Moreau,Osei,\n"
+      "2,16/07/2020,Patel,Quigley,x\n3,17/07/2020,Brennan,Okafor,14/02/2020\n";
+  const ProposalOptions options{.record_type = "marriage", .country = "GBR", .find_provinces = {}};
+  const Proposal proposal = ProposeMapping(ReadTableSample(FileOfBytes(table)).value(), options).value();
+  EXPECT_EQ(proposal.FieldOf("Cancelled"), nullptr);
+}
+
 TEST_F(ColumnsOfPerson, OnlyTheHeadingCancelledItselfMakesAYesRevoke) {
   const auto with = [&](const std::string& heading, const std::string& no, const std::string& yes) {
     table_ = "Number,Surname,Given names,Sex,Date of birth,Date of registration," + heading + "\n";
