@@ -15,6 +15,7 @@
 #include "office/model/act.h"
 #include "proto/service/service.pb.h"
 #include "serve/internal/descriptors.h"
+#include "serve/internal/messages.h"
 #include "serve/service.h"
 
 namespace symbolon::serve {
@@ -52,8 +53,7 @@ void AddRulesOfInput(const Descriptor& message, Json& schema) {
   for (int i = 0; i < message.field_count(); ++i) {
     const FieldDescriptor& field = *message.field(i);
     Json& property = schema["properties"][field.json_name()];
-    if (field.has_presence() && field.message_type() == nullptr && message.name() != "VerifyRequest" &&
-        field.name() != "revision")
+    if (internal::IsRequired(field) && field.message_type() == nullptr && message.name() != "VerifyRequest")
       schema["required"].push_back(field.json_name());
     if (field.name() == "attributes" && field.is_map()) property["properties"] = AttributeSchemas();
     if (field.name() != "ground") continue;

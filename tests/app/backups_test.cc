@@ -1,5 +1,6 @@
 // A restore takes a whole backup or changes nothing. tests/office/backup_test.cc tests the file itself.
 
+#include "office/vault/base/vault_storage.h"
 #include "tests/app/small_office.h"
 
 namespace symbolon::app::walk {
@@ -31,6 +32,17 @@ TEST_F(Restoring, ADamagedBackupReplacesNothingAndLeavesNoCopy) {
   EXPECT_TRUE(files() == before);
   Restore(backup);
   EXPECT_EQ(Statuses(Papers{paper}), "v");
+}
+
+TEST_F(Restoring, DoctorNamesAPassphraseThatARestoreByRelease080HasDropped) {
+  UseNewVault();
+  ASSERT_TRUE(office::Settings(vault_->Open()->storage().database()).Set("passphrase lost", 1).ok());
+  const auto remarks = [&] {
+    return std::ranges::count(Do(RunCheckup()).warnings, "passphrase_lost", &RunCheckup::Finding::reason);
+  };
+  EXPECT_EQ(remarks(), 1);
+  Do(SetVaultPassphrase{.remove = true});
+  EXPECT_EQ(remarks(), 0);
 }
 
 TEST_F(Restoring, AVaultGetsAPassphraseAgainUnlessItIsToldToDropIt) {

@@ -180,6 +180,15 @@ TEST_F(OtherOffices, ATokenPrintsOnlyForItsOfficeAndDoctorNamesThoseThatPrintFor
   EXPECT_EQ(TokenRemark(), "embassy, hospital.") << "all offices are below South now";
 }
 
+TEST_F(OtherOffices, AnUnnamedTokenReachesNoRestrictedRecord) {
+  const ReportWithCertificates print{.attestations = {AttestationOf(Add(birth_))}, .without_pdf = true};
+  const Principal token = Principal::UnnamedToken({office::Actor::Kind::kConnector, "serve"});
+  EXPECT_TRUE(As(token, print).ok());
+  Do(RestrictRecord{Select(birth_)});
+  EXPECT_FALSE(As(token, print).ok());
+  EXPECT_TRUE(As(token, ActForOffice{"N"}).value().actor.is_visiting);
+}
+
 TEST_F(OtherOffices, AnImportBringsNoRemovedClerkBack) {
   const auto import = [&](const std::string& rows) {
     return Do(ImportClerks{vault_->Write("staff.csv", "name,office\n" + rows), vault_->PathOf(NewNumber())});

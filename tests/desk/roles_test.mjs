@@ -6,6 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { checkAccess, open, samples, startDesk, startEditedNetwork, symbolon } from './desk.mjs';
+import { intercept } from './handlers.mjs';
 import { faultsOf, WIDTHS } from './layout.mjs';
 import { wordsIn } from './words.mjs';
 
@@ -178,6 +179,15 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await page.reload();
     assert((await text()).includes(`Too short ${MARKUP}`));
     await look('returned');
+    let hasExpired = true; // The draft, which names the clerk, expires before the task.
+    await intercept(page, '**/api/**', async (route) => {
+      if (!hasExpired) return route.fallback();
+      const response = await route.fetch();
+      return route.fulfill({ response, body: (await response.text()).replaceAll('returned_by', 'expired') });
+    });
+    await page.reload();
+    await says('start.was_returned');
+    hasExpired = false;
     await press('start.edit_again');
     assert.deepEqual(office('records', 'waiting', '--office=D').refused, [], 'the draft has replaced the rejected values');
     await press('records.go_on');
@@ -239,6 +249,8 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     assert.doesNotMatch(await text(), /Chiang Mai/);
     assert.equal(await page.locator('.data').first().locator('td').last().innerText(), '70', 'of 71, one is hidden');
     await look('supervision');
+    await page.getByRole('button', { name: 'Dusit' }).press('Enter');
+    await page.goBack();
     await page.getByRole('button', { name: 'Dusit' }).press('Enter');
 
     const ben = await logIn('ben');
@@ -379,6 +391,9 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await field('log.to').fill('2020-05-31');
     await press('records.find');
     await says('log.none');
+    await page.locator('.filter select').last().selectOption('B');
+    await press('records.find');
+    await says('log.one_office');
 
     const ledger = await visit(await startAuditorsDesk(), language);
     await ledger.go('journal');

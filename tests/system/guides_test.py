@@ -59,6 +59,12 @@ symbolon records add status.json --type protection_status --yes
 symbolon records correct 999-00000021 --set travel_document_number=R1200345 --yes    # somebody else's
 symbolon records add $NET/death.json --type death --yes
 { symbolon --json notices release D-8 --to VNM-XNC || true; } | grep -q protected_person''')
+        self.checkout.type('''cd $NET/UNHCR-REG/registrar
+symbolon records correct 999-00000021 --set former_habitual_residence=PHL --yes
+symbolon records correct 999-00000021 --set former_habitual_residence= --yes
+{ symbolon --json notices release D-8 --to PHL-PSA || true; } | grep -q protected_person
+symbolon records correct 999-00000020 --set nationality=XXB --yes    # It might be Viet Nam's.
+{ symbolon --json notices release D-7 --to VNM-XNC || true; } | grep -q protected_person''')
         self.checkout.type('''cd $NET/THA-DOPA/registrar
 symbolon notices add-partner $NET/BGD-ORG.card --agreement Convention --send death --country BGD --yes
 { symbolon --json notices release D-7 --to BGD-ORG --nobody-has-fled || true; } | grep -q protected_person

@@ -388,11 +388,11 @@ absl::Status CheckVaultIsCurrent(Context& context, const ledger::Registry& regis
   if (checkup.Has("no_node") || checkup.Has("lost_attestations") || checkup.Has("batch_key"))
     return absl::OkStatus();
   office::Vault& vault = context.vault();
-  const uint64_t on_ledger = CountTransactions(context.profile(), registry);
   ASSIGN_OR_RETURN(const uint64_t known, vault.network().KnownSequence());
   ASSIGN_OR_RETURN(const bool is_restoring, office::RecoveryNotes(vault).IsRestoring());
   ASSIGN_OR_RETURN(const bool is_recovering, office::RecoveryNotes(vault).HasLostBatchToRevoke());
-  if (on_ledger <= known || is_restoring || is_recovering) return absl::OkStatus();
+  if (is_restoring || is_recovering || CountTransactions(context.profile(), registry) <= known)
+    return absl::OkStatus();
   RETURN_IF_ERROR(context.OpenRegistrar());
   ASSIGN_OR_RETURN(const auto pending, vault.outbox().Pending());
   absl::Status current =

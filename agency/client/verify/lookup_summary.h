@@ -33,8 +33,7 @@ Found SumUp(const std::vector<LookupFinding>& findings);
 bool LeftOutSpellings(const std::vector<LookupFinding>& findings);
 inline constexpr char kSpellingsNotTried[] =
     "Other spellings were not tried, because such guesses stop once a quarter of the day's quota is used. "
-    "The "
-    "person may be registered with other accents or hyphens: type those, which you still can.";
+    "The person may be registered with other accents or hyphens: type those, which you still can.";
 
 // Returns the first non-empty `validity` of the findings, such as "expired" or "expiry_not_disclosed"
 // (client/verdict/validity.h).

@@ -102,16 +102,21 @@ bool MayComeFrom(const identity::Record& record, ByteView state) {
   });
 }
 
+// XXA is the code of a stateless person. The other codes with XX leave the nationality open, so it may be that of a document's issuer.
+bool StatesNationality(const identity::Record& status) {
+  const ByteView nationality = status.Get("nationality");
+  return nationality == "XXA" || (!nationality.empty() && !nationality.starts_with("XX"));
+}
+
 // A possible match is enough to name a state of origin, but only a sure one names a state that may be told.
 absl::StatusOr<Clearance> ClearanceOfDeath(Vault& vault, const Partner& partner,
                                            const identity::Record& death) {
   const std::string state = identity::StateOfAgency(partner.address.agency);
-  if (state.empty())
-    return Clearance{partner.is_protection_agency ? Clearance::kEntrusted : Clearance::kForbidden};
-  const NamedPerson person = SubjectsOf(death)[0];
-  ASSIGN_OR_RETURN(std::vector<identity::Record> known, ProtectedPeople(vault).Matching(person));
-  known.push_back(death);
   Clearance clearance{partner.is_protection_agency ? Clearance::kEntrusted : Clearance::kForbidden};
+  if (state.empty()) return clearance;
+  const NamedPerson person = SubjectsOf(death)[0];
+  ASSIGN_OR_RETURN(std::vector<identity::Record> known, ProtectedPeople(vault).RecordsOf(person));
+  known.push_back(death);
   ASSIGN_OR_RETURN(const std::vector<PersonMatch> matches, PeopleIndex(vault).FindLinked(person));
   for (const PersonMatch& match : matches) {
     const identity::Record& record = match.held.record;
@@ -119,7 +124,7 @@ absl::StatusOr<Clearance> ClearanceOfDeath(Vault& vault, const Partner& partner,
     if (match.likeness != Likeness::kSame || record.type->name != "protection_status") continue;
     const ByteView document = record.Get("travel_document_number");
     if (record.Get("granting_country") == state) clearance = {Clearance::kEntrusted};
-    if (clearance.kind == Clearance::kForbidden && !document.empty())
+    if (clearance.kind == Clearance::kForbidden && !document.empty() && StatesNationality(record))
       clearance = {Clearance::kIfIssuer, Bytes(document)};
   }
   const bool is_origin = std::ranges::any_of(known, [&](const auto& one) { return MayComeFrom(one, state); });

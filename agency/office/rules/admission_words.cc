@@ -90,12 +90,10 @@ std::string_view CaseSentence(std::string_view reason) {
     return "This source has published renewals, and the documents that they replace are still valid";
   if (reason == kCaseReturnedRow)
     return "A clerk had reinstated this record. Its row then was missing from a table, came back, and has "
-           "suspended it "
-           "again. Either the paper was reported anew, or the list comes in several parts";
+           "suspended it again. Either the paper was reported anew, or the list comes in several parts";
   if (reason == kAdoptionLeftovers)
     return "After an adoption, these attributes may still have values of the former name or parents. Correct "
-           "or empty "
-           "them with `records correct`";
+           "or empty them with `records correct`";
   if (reason == kCaseHolderDied)
     return "This record is valid, but a clerk has confirmed its holder's death for another record";
   if (reason == kCaseRevived)

@@ -40,8 +40,9 @@ bool NameSamePeople(const identity::Record& a, const identity::Record& b) {
 }
 
 identity::Record OnlyIdentities(identity::Record record) {
-  constexpr std::string_view kKept[] = {"_name",   "sex",           "birth_date",   "nationality",
-                                        "_number", "document_code", "issuing_state"};
+  constexpr std::string_view kKept[] = {
+      "_name",         "sex",           "birth_date",    "nationality",       "_number",
+      "document_code", "issuing_state", "birth_country", "birth_subdivision", "former_habitual_residence"};
   for (const identity::Slot& slot : record.type->slots) {
     const auto is_in_name = [&](std::string_view part) { return slot.name.contains(part); };
     if (std::ranges::none_of(kKept, is_in_name)) record.values[slot.number].reset();

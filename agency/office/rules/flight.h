@@ -20,7 +20,7 @@ std::vector<NamedPerson> ProtectedBy(const identity::Record& kept);
 // Tells whether two versions name their people with the same names, birth, sex and numbers.
 bool NameSamePeople(const identity::Record& a, const identity::Record& b);
 
-// Returns the record with nothing but names, birth, nationality and numbers. RefugeesNamedIn finds the same people in it.
+// Returns the record with nothing but names, birth, states of origin and numbers. RefugeesNamedIn finds the same people in it.
 identity::Record OnlyIdentities(identity::Record record);
 
 }  // namespace symbolon::office

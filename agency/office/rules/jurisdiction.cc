@@ -7,7 +7,8 @@
 namespace symbolon::office {
 
 bool HasWholeVault(const Actor& actor) {
-  return actor.kind != Actor::Kind::kNobody && actor.office == kWholeAgency && actor.stamp.empty();
+  return actor.kind != Actor::Kind::kNobody && actor.office == kWholeAgency && actor.stamp.empty() &&
+         !actor.is_unnamed_token;
 }
 
 bool IsRestricted(const HeldRecord& held) {

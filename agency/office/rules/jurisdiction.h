@@ -24,7 +24,7 @@ inline uint64_t TypeBit(const identity::RecordType& type) {
 
 inline constexpr char kReasonOtherOffice[] = "other_office";
 
-// True for an actor (the acting user) with neither a log-in nor an office. That user holds the vault's key, so no
+// True for an actor (the acting user) with no log-in, token or office. That user holds the vault's key, so no
 // record can be hidden from them.
 bool HasWholeVault(const Actor& actor);
 // Tells whether the record is hidden from other offices. That applies to every protection status (a record of a refugee

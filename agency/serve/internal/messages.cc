@@ -83,6 +83,10 @@ std::string AsUtf8(std::string text) {
   return Json::parse(DumpAnyBytes(text)).get<std::string>();
 }
 
+bool IsRequired(const google::protobuf::FieldDescriptor& field) {
+  return field.has_presence() && field.name() != "revision";
+}
+
 absl::StatusOr<Json> FieldsOf(const google::protobuf::Message& request) {
   std::string text;
   if (!google::protobuf::util::MessageToJsonString(request, &text).ok())
@@ -93,8 +97,7 @@ absl::StatusOr<Json> FieldsOf(const google::protobuf::Message& request) {
     const google::protobuf::FieldDescriptor& field = *request.GetDescriptor()->field(i);
     const std::string name(field.name());
     const Json value = given.value(std::string(field.json_name()), Json());
-    if (value.is_null() && field.has_presence() && field.real_containing_oneof() == nullptr &&
-        name != "revision")
+    if (value.is_null() && IsRequired(field) && field.real_containing_oneof() == nullptr)
       return absl::InvalidArgumentError(name + " is missing");
     if (std::count(value.begin(), value.end(), "") > 0)
       return absl::InvalidArgumentError(name + " has an empty value");

@@ -18,6 +18,8 @@ namespace pb = service::v1;
 // Makes `text` valid UTF-8. Protocol Buffers reject other strings, and a published record may contain any bytes.
 std::string AsUtf8(std::string text);
 
+// Tells whether a request must have this field, which is so for all that are marked `optional` but a record's revision.
+bool IsRequired(const google::protobuf::FieldDescriptor& field);
 // Returns a request's fields as JSON, under the names that the application's operations use. Fails with
 // InvalidArgument if a field marked `optional` in the .proto file is missing. Such fields are required: the keyword
 // only serves to tell 0 from unset.

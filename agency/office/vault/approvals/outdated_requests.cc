@@ -130,11 +130,10 @@ absl::StatusOr<std::string_view> WhyStale(VaultWithSearch& vault, const Approval
 
 absl::StatusOr<std::vector<uint64_t>> RequestsAboutChangedRecords(VaultWithSearch& vault) {
   return vault.storage().database().Integers(
-      "SELECT line FROM requests WHERE EXISTS (SELECT 1 FROM ties CROSS JOIN records WHERE "
-      "ties.line = requests.line AND id >= first AND id < first + 100 AND id + 0 <= last AND +standing <> 0) "
-      "OR "
-      "EXISTS (SELECT 1 FROM ties CROSS JOIN revisions WHERE ties.line = requests.line AND id >= first AND "
-      "id <= last AND changed > requests.line) ORDER BY line");
+      "SELECT line FROM requests WHERE EXISTS (SELECT 1 FROM ties CROSS JOIN records WHERE ties.line = "
+      "requests.line AND id >= first AND id < first + 100 AND id + 0 <= last AND +standing <> 0) OR EXISTS "
+      "(SELECT 1 FROM ties CROSS JOIN revisions WHERE ties.line = requests.line AND id >= first AND id <= "
+      "last AND changed > requests.line) ORDER BY line");
 }
 
 absl::StatusOr<std::vector<ApprovalRequest>> EndStaleRequests(VaultWithSearch& vault) {

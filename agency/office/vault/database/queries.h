@@ -6,10 +6,8 @@ namespace symbolon::office::sql {
 
 inline constexpr char kVersion[] =
     "SELECT standing, sealed IS NULL, replaces, status, time, attestation + id - first, changed FROM records "
-    "LEFT "
-    "JOIN undecided USING (id) LEFT JOIN revisions USING (id) LEFT JOIN batches ON first = (SELECT first "
-    "FROM batches WHERE first <= ?1 "
-    "ORDER BY first DESC LIMIT 1) WHERE id = ?1";
+    "LEFT JOIN undecided USING (id) LEFT JOIN revisions USING (id) LEFT JOIN batches ON first = (SELECT "
+    "first FROM batches WHERE first <= ?1 ORDER BY first DESC LIMIT 1) WHERE id = ?1";
 // The last column is nonzero if the record's history has an adoption, which release 0.4.0 recorded only in the table
 // `unlinked`.
 inline constexpr char kRecord[] =

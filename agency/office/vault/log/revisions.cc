@@ -14,10 +14,8 @@ absl::Status RaiseRevisions(Database& database, Act act, const IdRanges& version
   for (const auto& [first, last] : versions.ranges()) {
     RETURN_IF_ERROR(database.Run(
         "INSERT INTO revisions SELECT id, CAST(?3 AS BIGINT), CAST(?4 AS BIGINT) FROM (SELECT id FROM "
-        "records "
-        "WHERE id BETWEEN ?1 AND ?2 UNION SELECT id FROM records WHERE replaces BETWEEN ?1 AND ?2) AS "
-        "versions "
-        "WHERE true ON CONFLICT (id) DO UPDATE SET changed = excluded.changed, reinstated = CASE "
+        "records WHERE id BETWEEN ?1 AND ?2 UNION SELECT id FROM records WHERE replaces BETWEEN ?1 AND ?2) "
+        "AS versions WHERE true ON CONFLICT (id) DO UPDATE SET changed = excluded.changed, reinstated = CASE "
         "excluded.reinstated WHEN 0 THEN revisions.reinstated ELSE excluded.reinstated END",
         first, last, line, act == kReinstate ? line : 0));
   }

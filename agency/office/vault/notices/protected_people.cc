@@ -175,6 +175,22 @@ absl::StatusOr<std::vector<identity::Record>> ProtectedPeople::Matching(const Na
   return found;
 }
 
+// The identities of earlier releases lack the states of birth and of former residence.
+absl::StatusOr<std::vector<identity::Record>> ProtectedPeople::RecordsOf(const NamedPerson& person) {
+  ASSIGN_OR_RETURN(const std::vector<identity::Record> identities, Matching(person));
+  std::vector<identity::Record> all = identities;
+  for (const identity::Record& kept : identities) {
+    ASSIGN_OR_RETURN(const std::vector<RecordId> versions, VersionsWith(MarkOf(kept)));
+    for (const RecordId id : versions) {
+      absl::StatusOr<HeldRecord> held = vault_.records().Record(id);
+      if (absl::IsNotFound(held.status())) continue;  // It has expired.
+      RETURN_IF_ERROR(held.status());
+      all.push_back(std::move(held->record));
+    }
+  }
+  return all;
+}
+
 absl::StatusOr<bool> ProtectedPeople::Has(const NamedPerson& person) {
   ASSIGN_OR_RETURN(const std::vector<identity::Record> found, Matching(person));
   return !found.empty();

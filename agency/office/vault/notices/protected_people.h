@@ -37,6 +37,8 @@ class ProtectedPeople {
   absl::Status AddDeceased(const Seen& death) { return StoreAll({death}); }
   // Returns the protected identities that may be this person's.
   absl::StatusOr<std::vector<identity::Record>> Matching(const NamedPerson& person);
+  // Returns the same, and the stored versions that these identities come from, also the replaced and revoked ones.
+  absl::StatusOr<std::vector<identity::Record>> RecordsOf(const NamedPerson& person);
   // Tells whether this may be a protected person.
   absl::StatusOr<bool> Has(const NamedPerson& person);
   absl::StatusOr<bool> HasAny();

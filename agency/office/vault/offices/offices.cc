@@ -66,7 +66,7 @@ absl::StatusOr<Actor> Offices::ActFor(Actor actor, const std::string& code) {
   if (!is_within)
     return WithReason(absl::FailedPreconditionError(code + " is outside your jurisdiction"),
                       kReasonOtherOffice);
-  actor.is_visiting |= !actor.stamp.empty() && actor.office != office.id;
+  actor.is_visiting |= (!actor.stamp.empty() || actor.is_unnamed_token) && actor.office != office.id;
   actor.office = office.id;
   return actor;
 }

@@ -12,8 +12,7 @@ namespace {
 
 constexpr char kReadKeyedAct[] =
     "SELECT request, CASE follows WHEN 0 THEN record ELSE coalesce((SELECT min(id) FROM records WHERE "
-    "replaces = "
-    "record), record) END, is_new, until, asked FROM keyed_acts WHERE key = ?";
+    "replaces = record), record) END, is_new, until, asked FROM keyed_acts WHERE key = ?";
 
 absl::Status WhyNotDone(Database& database, uint64_t request) {
   ASSIGN_OR_RETURN(const bool waits, database.HasRow("SELECT 1 FROM requests WHERE line = ?", request));
