@@ -155,6 +155,7 @@ test('the desk asks before it ends a request, and tells its approver and its aut
   await changeTo(page, 'ana');
   await page.getByRole('row').filter({ hasText: 'Lapsed' }).filter({ hasText: 'B-1' }).first().getByRole('button').click();
   await page.getByText('Its record was hidden from other offices.').waitFor();
+  await page.getByText('Lapsed · Correction').waitFor();
   await page.getByRole('link', { name: 'Open the record' }).click();
   await button(page, 'Revoke').click();
   await button(page, 'Revoke this certificate').waitFor();

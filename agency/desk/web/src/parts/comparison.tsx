@@ -37,7 +37,7 @@ function Place({ type, name, code }: { type: string; name: string; code: string 
   return <>{useWords(type, { [name]: code })[0]?.rows[0].value ?? code}</>;
 }
 
-function Value({ side: { type, attributes }, slot: { name, type: of } }: { side: Side; slot: Slot }) {
+export function Value({ side: { type, attributes }, slot: { name, type: of } }: { side: Side; slot: Slot }) {
   const value = attributes[name];
   const isPlace = of === 'country' || name.endsWith('_subdivision');
   if (!value) return <span class="aside">{t('differences.blank')}</span>;

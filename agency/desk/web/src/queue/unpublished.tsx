@@ -14,6 +14,7 @@ import { STATUS_CHANGES } from '../record/change';
 import { addressOfDraft, callIn, newFormName } from '../record/draft';
 import { subjectOfNew } from '../record/fields';
 import { counted, hasWords, type Key, number, t, time, whyOf, word } from '../words';
+import { actName } from './request';
 import { subjectOf } from './rows';
 
 const CONNECTORS = new Map<string, Key>([['serve', 'start.by.serve'], ['watched folder', 'start.by.watched_folder']]);
@@ -47,7 +48,9 @@ export function ReturnedTask({ row, onDone }: Props) {
   };
   return (
     <section aria-busy={busy}>
-      <p class="caption">{word('queue.status', row.status)}</p>
+      <p class="caption">
+        {word('queue.status', row.status)} · {actName(row.topic)}
+      </p>
       <Heading dir="auto">{subjectOf(row)}</Heading>
       {row.record_type && (
         <p>

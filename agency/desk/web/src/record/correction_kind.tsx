@@ -1,5 +1,6 @@
 // Whether a correction is an adoption, and what the ledger shows in each case.
-import { labelOf, shown } from '../parts/catalogue';
+import { allSlotsOf, labelOf } from '../parts/catalogue';
+import { Value } from '../parts/comparison';
 import { t } from '../words';
 import type { Values } from './draft';
 
@@ -45,7 +46,7 @@ export function AskLeftovers({ type, names, values, staying, onStaying }: Leftov
         <label key={name}>
           <input type="checkbox" id={`stays-${name}`} checked={staying.includes(name)} onChange={() => toggle(name)} />
           <span>
-            {labelOf(name)}: <bdi>{shown(type, name, values[name])}</bdi>
+            {labelOf(name)}: <Value side={{ title: '', type, attributes: values }} slot={allSlotsOf(type).find((slot) => slot.name === name)!} />
           </span>
         </label>
       ))}
