@@ -36,6 +36,7 @@ TEST_F(Restoring, ADamagedBackupReplacesNothingAndLeavesNoCopy) {
 
 TEST_F(Restoring, DoctorNamesAPassphraseThatARestoreByRelease080HasDropped) {
   UseNewVault();
+  Add(Born("Okafor, Ada"));
   ASSERT_TRUE(office::Settings(vault_->Open()->storage().database()).Set("passphrase lost", 1).ok());
   const auto remarks = [&] {
     return std::ranges::count(Do(RunCheckup()).warnings, "passphrase_lost", &RunCheckup::Finding::reason);

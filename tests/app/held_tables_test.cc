@@ -431,6 +431,17 @@ TEST_F(HeldTables, AnEarlierTableLiftsNoConfirmedCancellationButANewOneDoes) {
   EXPECT_EQ(Statuses(register_), "vrrrrrvv");
 }
 
+TEST_F(HeldTables, ADuplicateThatWasSuspendedProvisionallyStillGivesItsSurvivorACase) {
+  const Papers duplicate = Renumbered(Part(0, 1));
+  Do(Night(duplicate));
+  Drop(Night(duplicate, "s"));
+  Do(RevokeDuplicates{{{.attestation = {AttestationOf(duplicate[0])}}, true}, AttestationOf(register_[0])});
+  Do(Night(register_));
+  ASSERT_EQ(Status(register_[0]), "valid");
+  Do(Night(duplicate, "s"));
+  EXPECT_EQ(std::ranges::count(Do(ListCases()).cases, "duplicate_ended", &ShownCase::reason), 1);
+}
+
 TEST_F(HeldTables, AnEntryThatAWatchedFolderRestoresOpensACase) {
   Drop(Night(Part(0, 1), "r"));
   Answer("apply");

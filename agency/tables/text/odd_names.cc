@@ -47,7 +47,7 @@ constexpr std::string_view kMoreWordsForUnknown =
     "указана,нет сведений,нет данных,غير متوفر,غير متوفرة,nieznany,nieznana,nieznane,brak "
     "danych,bilinmiyor,bilinmeyen,belirsiz,meçhul,onbekend,ismeretlen,neznámý,neznámá,neznámo,nezjištěno,"
     "nezistené,necunoscut,necunoscută,nepoznat,nepoznata,nepoznato,okänd,ukjent,ukendt,tuntematon,άγνωστος,"
-    "άγνωστη,невідомо,прочерк,сведений нет,данных нет,refused,withheld,declined,अज्ञात,不详,不詳,不明,未知";
+    "άγνωστη,невідомо,прочерк,сведений нет,данных нет,withheld,declined,अज्ञात,不详,不詳,不明,未知";
 
 // Any byte beyond ASCII counts, because it is a letter or an apostrophe far more often than not.
 bool BelongsToWord(char c) {
