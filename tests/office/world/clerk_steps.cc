@@ -84,6 +84,7 @@ Scene WithGround(World& world, Entry& entry) {
 
 // A clerk lifts the named cause. A record's only cause may go, too.
 void NoteLifting(World& world, Entry& entry, Effect effect, const std::string& cause) {
+  entry.is_overruled |= effect != Effect::kNo && world.judge.Possibly(entry, &Fate::IsSuspendedByTable);
   if (world.judge.Possibly(entry, &Fate::IsDeceased)) world.disowned.insert(entry.id);
   world.judge.Note(entry, std::min(effect, Effect::kMaybe), [&](Fate& fate) {
     if (cause == "no ground") fate.causes.erase("restore");

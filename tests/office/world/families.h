@@ -31,10 +31,12 @@ struct Entry {
   int id = 0;
   Who person = kWife;
   Kind kind = Kind::kBirth;
-  int site = 0;          // whose vault it belongs in
-  std::string office{};  // that keeps it there; empty: the agency
-  int edition = 0;       // counts the register's own corrections, some of which respell the name
-  int times_given = 0;   // to its vault
+  int site = 0;               // whose vault it belongs in
+  std::string office{};       // that keeps it there; empty: the agency
+  int edition = 0;            // counts the register's own corrections, some of which respell the name
+  int times_given = 0;        // to its vault
+  std::string last_row{};     // of a table with statuses
+  bool is_overruled = false;  // A clerk may have lifted the suspension of that row.
   bool has_personal_number = false;
   bool is_in_opencrvs = false;
   bool was_corrected_in_opencrvs = false, was_corrected_in_table = false;

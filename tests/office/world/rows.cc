@@ -39,6 +39,10 @@ ExpectedRow::ExpectedRow(World& world, Entry& entry, std::string status, Wish wi
       waits_as_restricted_(WaitsAsRestricted(world, entry)) {
   world.given.insert(entry.id);
   ++entry.times_given;
+  if (wish.has_statuses && !wish.is_of_opencrvs) {
+    const std::string row = fmt::format("{} {}", status_, entry.Row(false));
+    entry.is_overruled &= std::exchange(entry.last_row, row) == row;
+  }
   if (wish.decides_valid && (entry.kind == Kind::kLatePassport || entry.kind == Kind::kStatus) &&
       !world.IsLive(entry))
     world.disowned.insert(entry.id);
@@ -160,7 +164,9 @@ void ExpectedRow::NoteStatus(Effect effect, const std::string& refusal) const {
                         return fate.IsLive() || fate.life == Life::kRevoked;
                       });
   const bool is_refused = !refusal.empty() && !counts;
-  if (is_refused || world_.judge.Possibly(entry_, &Fate::is_in_doubt))
+  // A row that a clerk has overruled only opens a case, unless it has been absent since. The guarantees' judge knows which.
+  const bool may_be_overruled = status_ == "suspended" && entry_.is_overruled;
+  if (is_refused || may_be_overruled || world_.judge.Possibly(entry_, &Fate::is_in_doubt))
     effect = std::min(effect, Effect::kMaybe);
   world_.judge.Note(entry_, effect, [&](Fate& fate) {
     if (status_ == "revoked" && fate.life == Life::kAbsent) fate.life = Life::kBarred;

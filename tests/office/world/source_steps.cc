@@ -11,6 +11,7 @@
 #include "app/tasks/cases.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
+#include "files/atomic_file.h"
 #include "identity/record_tree.h"
 #include "office/connectors/event_worker.h"
 #include "office/connectors/watched_folder.h"
@@ -42,6 +43,16 @@ Result<app::TableReport> PublishAfterDryRun(World& world, const Scene& scene,
   return result;
 }
 
+// No table reaches the limit here. But one that equals an earlier one is held if it takes back a later change, and a clerk
+// then says that it is right.
+Result<app::TableReport> LetThrough(World& world, Scene scene, const app::PublishTable& table,
+                                    const app::TableReport& held) {
+  Demand(world.tables.count(Must(files::ReadWholeFile(table.file, 1 << 20))) > 1, "a new table is held");
+  scene.must_finish = true;
+  world.Do(scene, app::DecideCase{held.past_limit_case, "apply"});
+  return world.Do(scene, table);
+}
+
 Effect Publish(World& world, const Entries& entries, const std::vector<std::string>& statuses, Wish wish) {
   wish.again &=
       std::ranges::none_of(entries, [&](const Entry* entry) { return HasCancelledCopy(world, *entry); });
@@ -66,7 +77,8 @@ Effect Publish(World& world, const Entries& entries, const std::vector<std::stri
     scene.detail += fmt::format(" [{} {} {}]", entries[i]->Title(), entries[i]->edition, statuses[i]);
   }
   const Judge before = world.judge;
-  const auto result = world.OneIn(6) ? PublishAfterDryRun(world, scene, request) : world.Do(scene, request);
+  auto result = world.OneIn(6) ? PublishAfterDryRun(world, scene, request) : world.Do(scene, request);
+  if (result.reply && result.reply->held) result = LetThrough(world, scene, request, *result.reply);
   if (result.reply && !result.reply->ok) {
     Demand(world.is_renumbering, "a whole table is refused with " + result.reply->sums.at(0).reason);
     world.Check();
@@ -494,7 +506,7 @@ std::string WriteTable(World& world, const Entries& entries, const std::vector<s
     for (const auto& [name, value] : entry.Row(false))
       text += status == "faulty" && name.ends_with("sex") ? "," : "," + value;
   }
-  return world.sites[entries[0]->site].Write("table.csv", text + "\n");
+  return world.sites[entries[0]->site].Write("table.csv", *world.tables.insert(text + "\n"));
 }
 
 void PublishRow(World& world, Entry& entry, const std::string& status) {

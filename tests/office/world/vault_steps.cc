@@ -91,9 +91,15 @@ void Renumber(World& world) {
     world.is_renumbering = true;
     if (world.OneIn(2)) PublishRegisters(world, births, /*corrects=*/true);
     world.is_renumbering = false;
-    world.Do({.site = at, .office = office, .entries = births, .must_finish = true},
-             app::RenumberRecords{WriteTable(world, births),
-                                  WriteMapping(world, *births[0], site.settings.numbers_have_year)});
+    const Scene scene{.site = at, .office = office, .entries = births, .must_finish = true};
+    const app::RenumberRecords request{WriteTable(world, births),
+                                       WriteMapping(world, *births[0], site.settings.numbers_have_year)};
+    const auto result = world.Do(scene, request);
+    // By a slow clock, the newest births lie in the future. Their refusal tells the office so.
+    if (result.reply && result.reply->refused > 0 && site.clock_error_ms < 0) {
+      site.clock_error_ms = 0;
+      world.Do(scene, request);
+    }
     world.Check();
     if (world.OneIn(2)) PublishRegisters(world, births, /*corrects=*/true);
   }

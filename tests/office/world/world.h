@@ -122,12 +122,13 @@ class World {
   bool keeps_focus = false, is_renumbering = false;
   uint64_t keep_years = 80;
   std::vector<Publication> publications;
-  std::map<int, Backup> backups;   // by site
-  std::set<int> given;             // the entries that a vault was given
-  std::set<int> stored;            // the entries whose records the auditor has last seen in a vault
-  std::set<int> erased;            // the entries that a clerk has ever tried to erase
-  std::set<int> listed_by_police;  // the entries that the police have last called suspended
-  std::set<int> may_be_replaced;   // the entries whose good papers may be replaced until the next check
+  std::map<int, Backup> backups;      // by site
+  std::set<int> given;                // the entries that a vault was given
+  std::set<int> stored;               // the entries whose records the auditor has last seen in a vault
+  std::set<int> erased;               // the entries that a clerk has ever tried to erase
+  std::multiset<std::string> tables;  // the texts of all that were written
+  std::set<int> listed_by_police;     // the entries that the police have last called suspended
+  std::set<int> may_be_replaced;      // the entries whose good papers may be replaced until the next check
   // A clerk has decided about these pairs: a death and an entry, or a duplicate and its survivor.
   std::set<std::pair<int, int>> compared;
   // Each pair is a duplicate and the entry that a clerk has kept instead.
