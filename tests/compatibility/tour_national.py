@@ -22,7 +22,7 @@ RIGHTS = ('verify', 'find', 'publish', 'print', 'correct', 'suspend', 'reinstate
 STAFF = {'ana': '--office N1', 'ben': '--office N', 'sam': '--office S', 'eva': '--role auditor'}
 ASK_WALLET = 'verify --wallet --type=birth --ask=family_name_latin,birth_date'
 # Each has a year of birth of their own, so that a death matches one person only.
-PEOPLE = ('Plain', 'Hidden', 'Dead', 'Abroad', 'Undecided', 'Holder', 'Merged', 'Released', 'Withheld', 'Stranger', 'Late',
+PEOPLE = ('Plain', 'Hidden', 'Dead', 'Abroad', 'Undecided', 'Holder', 'Merged', 'Released', 'Unsent', 'Stranger', 'Late',
           'Exported', 'Served', 'Erased', 'Departed')
 
 
@@ -145,7 +145,7 @@ def notices(t):
     t.settle(NATIONAL)
     t.must(f'notices exchange {STATE}')
 
-    for name in ('Released', 'Withheld'):
+    for name in ('Released', 'Unsent'):
         add(t, 'death', name, f'--office N1 {STATE}', nationality='PHL')
     listed = t.must(f'notices list {STATE}')
     dead, abroad, stranger = (notice_about(name, listed) for name in ('Dead', 'Abroad', 'Stranger'))
@@ -158,9 +158,9 @@ def notices(t):
     t.must(f'notices erase {stranger} --yes {STATE}')
     t.must(f'notices withdraw D1-Stranger --to {THA} {PARTNER}')
     t.must(f'notices release D1-Released --to {PHL} --nobody-has-fled {STATE}')
-    t.must(f'notices withhold D1-Withheld --to {PHL} {STATE}')
+    t.must(f'notices withhold D1-Unsent --to {PHL} {STATE}')
     t.case('nothing lost', f'notices resume --yes {STATE}')
-    t.must(f'notices show --death D1-Withheld --search B1-Plain {STATE}')
+    t.must(f'notices show --death D1-Unsent --search B1-Plain {STATE}')
     refused = record_file('birth', 'Plain', nationality='XXB', registration_date='')
     t.case('refused refugee', f'records add {refused} --type birth --yes {PARTNER}')
     t.must(f'notices erase-protection Plain --yes {PARTNER}')
