@@ -1,5 +1,9 @@
 #include "tests/office/world/rows.h"
 
+#include <fmt/ranges.h>
+
+#include <utility>
+
 #include "app/tasks/cases.h"
 
 namespace symbolon::world {
@@ -39,7 +43,7 @@ ExpectedRow::ExpectedRow(World& world, Entry& entry, std::string status, Wish wi
       waits_as_restricted_(WaitsAsRestricted(world, entry)) {
   world.given.insert(entry.id);
   ++entry.times_given;
-  if (wish.has_statuses && !wish.is_of_opencrvs) {
+  if ((wish.has_statuses || status_ != "valid") && !wish.is_of_opencrvs) {
     const std::string row = fmt::format("{} {}", status_, entry.Row(false));
     entry.is_overruled &= std::exchange(entry.last_row, row) == row;
   }
