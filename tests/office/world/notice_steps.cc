@@ -131,7 +131,11 @@ void Deliver(World& world, const std::string& envelope, bool is_reliable, bool i
   scene.may_be_refused = is_copy;
   const auto result = world.Do(scene, app::DeliverNotice{envelope});
   if (is_reliable && ReasonOf(result.status) != "unknown_partner") Must(result.status);
-  if (result.reply && !is_lost()) Must(world.sites[kHost].Ask(app::DeliverNotice{result.reply->answer}));
+  if (!result.reply || is_lost()) return;
+  const absl::Status answered = world.sites[kHost].Ask(app::DeliverNotice{result.reply->answer}).status();
+  // The answer to a late envelope may come from a key whose card the host has replaced.
+  if (is_reliable || !world.sites[kHome].was_rekeyed || ReasonOf(answered) != "unknown_partner")
+    Must(answered);
 }
 
 // The courier takes what lies in the host's outbox.

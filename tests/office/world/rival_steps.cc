@@ -69,16 +69,17 @@ void ListByPolice(World& world) {
   const bool suspends = !is_listed && !world.OneIn(4);
   const auto of_police = [&](const char* name, const std::string& file) {
     return world.sites[entry->site].Write(
-        name, absl::StrReplaceAll(Must(files::ReadWholeFile(file, 1 << 20)),
-                                  {{"year,status", "year,alert"}, {"status.status", "status.alert"}}));
+        name, *world.tables.insert(
+                  absl::StrReplaceAll(Must(files::ReadWholeFile(file, 1 << 20)),
+                                      {{"year,status", "year,alert"}, {"status.status", "status.alert"}})));
   };
-  const auto result = world.Do(
-      About(*entry, fmt::format("police suspends={:d}", suspends)),
-      app::PublishTable{
-          {.file = of_police("police.csv", WriteTable(world, {entry}, {suspends ? "suspended" : "valid"})),
-           .mapping = of_police("police.toml", WriteMapping(world, *entry, false)),
-           .skip_bad = true,
-           .yes = true}});
+  const Scene scene = About(*entry, fmt::format("police suspends={:d}", suspends));
+  const app::PublishTable list{
+      {.file = of_police("police.csv", WriteTable(world, {entry}, {suspends ? "suspended" : "valid"})),
+       .mapping = of_police("police.toml", WriteMapping(world, *entry, false)),
+       .skip_bad = true,
+       .yes = true}};
+  const auto result = LetThroughIfHeld(world, scene, list, world.Do(scene, list));
   if (result.effect == Effect::kNo) Must(result.status);
   if (suspends) world.listed_by_police.insert(entry->id);
   if (!suspends && result.effect == Effect::kYes) world.listed_by_police.erase(entry->id);

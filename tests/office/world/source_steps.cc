@@ -43,16 +43,6 @@ Result<app::TableReport> PublishAfterDryRun(World& world, const Scene& scene,
   return result;
 }
 
-// No table reaches the limit here. But one that equals an earlier one is held if it takes back a later change, and a clerk
-// then says that it is right.
-Result<app::TableReport> LetThrough(World& world, Scene scene, const app::PublishTable& table,
-                                    const app::TableReport& held) {
-  Demand(world.tables.count(Must(files::ReadWholeFile(table.file, 1 << 20))) > 1, "a new table is held");
-  scene.must_finish = true;
-  world.Do(scene, app::DecideCase{held.past_limit_case, "apply"});
-  return world.Do(scene, table);
-}
-
 Effect Publish(World& world, const Entries& entries, const std::vector<std::string>& statuses, Wish wish) {
   wish.again &=
       std::ranges::none_of(entries, [&](const Entry* entry) { return HasCancelledCopy(world, *entry); });
@@ -77,8 +67,9 @@ Effect Publish(World& world, const Entries& entries, const std::vector<std::stri
     scene.detail += fmt::format(" [{} {} {}]", entries[i]->Title(), entries[i]->edition, statuses[i]);
   }
   const Judge before = world.judge;
-  auto result = world.OneIn(6) ? PublishAfterDryRun(world, scene, request) : world.Do(scene, request);
-  if (result.reply && result.reply->held) result = LetThrough(world, scene, request, *result.reply);
+  const auto result =
+      LetThroughIfHeld(world, scene, request,
+                       world.OneIn(6) ? PublishAfterDryRun(world, scene, request) : world.Do(scene, request));
   if (result.reply && !result.reply->ok) {
     Demand(world.is_renumbering, "a whole table is refused with " + result.reply->sums.at(0).reason);
     world.Check();
@@ -273,6 +264,7 @@ void AnswerCase(World& world) {
   Entry& drawn = DrawAny(world);
   Register(world, drawn);
   for (const app::ShownCase& one : Must(world.sites[drawn.site].Ask(app::ListCases(), drawn.office)).cases) {
+    if (one.reason == "past_limit") continue;  // The guarantees have its three answers.
     const Mark mark = one.row ? MarkIn({one.row->attributes.begin(), one.row->attributes.end()}) : Mark{-1};
     if (mark.entry != drawn.id || mark.edition != drawn.edition || one.record ||
         one.origin.starts_with("table.csv")) {
@@ -302,6 +294,15 @@ void AddByService(World& world) {
   world.Check();
 }
 
+// A folder gives its reasons as sentences in a file.
+std::string RefusalInFolder(const app::PublishWatchedFile::Reply& reply) {
+  if (reply.ok) return "";
+  const bool lacks_year = files::ReadWholeFile(reply.refused_file, 1 << 20)
+                              .value_or("")
+                              .contains(identity::ReasonSentence(identity::RejectCode::kIncompleteNumber));
+  return lacks_year ? "incomplete_number" : "a reason in the folder";
+}
+
 void DropIntoFolder(World& world) {
   Entry& entry = DrawAny(world);
   const Site& site = world.sites[entry.site];
@@ -319,7 +320,7 @@ void DropIntoFolder(World& world) {
   const auto result = world.Do(scene, app::PublishWatchedFile{*folder, file});
   if (result.effect == Effect::kNo) Must(result.status);
   if (result.effect == Effect::kMaybe) world.sites[entry.site].untagged.insert(entry.id);
-  row.Settle(result.effect, result.reply && !result.reply->ok ? "a reason in the folder" : "");
+  row.Settle(result.effect, result.reply ? RefusalInFolder(*result.reply) : "");
   world.Check();
 }
 
@@ -507,6 +508,19 @@ std::string WriteTable(World& world, const Entries& entries, const std::vector<s
       text += status == "faulty" && name.ends_with("sex") ? "," : "," + value;
   }
   return world.sites[entries[0]->site].Write("table.csv", *world.tables.insert(text + "\n"));
+}
+
+Result<app::TableReport> LetThroughIfHeld(World& world, Scene scene, const app::PublishTable& table,
+                                          Result<app::TableReport> first) {
+  if (!first.reply || !first.reply->held) return first;
+  Demand(world.tables.count(Must(files::ReadWholeFile(table.file, 1 << 20))) > 1, "a new table is held");
+  scene.must_finish = true;
+  world.Do(scene, app::DecideCase{first.reply->past_limit_case, "apply"});
+  Site& site = world.sites[scene.site];
+  site.runs_confirmed_table = true;
+  auto again = world.Do(scene, table);
+  site.runs_confirmed_table = false;
+  return again;
 }
 
 void PublishRow(World& world, Entry& entry, const std::string& status) {

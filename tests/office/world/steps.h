@@ -52,6 +52,10 @@ void PublishRow(World& world, Entry& entry, const std::string& status);
 void Register(World& world, Entry& entry);
 // Publishes all these entries as valid rows, in one table for each office and type.
 void PublishRegisters(World& world, const Entries& entries, bool corrects = false);
+// No table reaches its limit here. But one that equals an earlier one is held if it takes back a later change. If `first` says
+// so, a clerk answers that the table is right, and this returns the result of publishing it again.
+Result<app::TableReport> LetThroughIfHeld(World& world, Scene scene, const app::PublishTable& table,
+                                          Result<app::TableReport> first);
 // Writes a table of entries of one type, and returns its path. Without statuses, all rows are valid.
 std::string WriteTable(World& world, const Entries& entries, const std::vector<std::string>& statuses = {});
 std::string WriteMapping(World& world, const Entry& example, bool with_year);

@@ -197,8 +197,11 @@ Outcome World::Perform(const Scene& scene, const app::Policy& policy, const Call
   // A request that a power cut leaves behind would be taken for the next one.
   Outcome outcome = Attempt(scene, policy.name, work, !site.settings.needs_approvals || scene.by_approver);
   if (ReasonOf(outcome.status) == "approval_needed") outcome = WithApproval(scene, policy.name, work);
-  if (outcome.effect == Effect::kMaybe && scene.must_finish)
+  if (outcome.effect == Effect::kMaybe && scene.must_finish) {
     outcome = Attempt(scene, policy.name, work, false);
+    // Refusing the second attempt does not undo the first.
+    if (scene.may_be_refused) outcome.effect = std::max(outcome.effect, Effect::kMaybe);
+  }
   // With a wrong clock an office signs no status list, so that waits, too.
   const bool lists_wait = std::exchange(TheMachine().clock_error_ms, 0) != 0 && site.has_lists;
   if (outcome.effect == Effect::kMaybe || (lists_wait && outcome.effect == Effect::kYes))
