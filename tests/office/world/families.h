@@ -35,7 +35,7 @@ struct Entry {
   std::string office{};       // that keeps it there; empty: the agency
   int edition = 0;            // counts the register's own corrections, some of which respell the name
   int times_given = 0;        // to its vault
-  std::string last_row{};     // of a table or a watched folder
+  std::string last_row{};     // A table or a watched folder has last sent this row.
   bool is_overruled = false;  // A clerk may have lifted the suspension of that row.
   bool has_personal_number = false;
   bool is_in_opencrvs = false;
