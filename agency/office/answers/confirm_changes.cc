@@ -95,10 +95,7 @@ absl::Status AnswerWithStatuses(Registrar& registrar, Vault& vault, const Case& 
     ASSIGN_OR_RETURN(const uint64_t publication,
                      PublicationOfAnswer(vault, question, statuses, registrar.Now()));
     const ApplyStep step_of_table = [&](Plan plan) {
-      Author author = vault.log().author();
-      author.publication = publication;
-      const OfficeLog::As of_table(vault.log(), std::move(author));
-      return step(std::move(plan));
+      return ApplyInPublication(vault, publication, step, std::move(plan));
     };
     for (const Act act : {Act::kRevoke, Act::kSuspend, Act::kReinstate})
       RETURN_IF_ERROR(ApplyStatuses(vault, statuses, act, step_of_table, nullptr));

@@ -79,4 +79,12 @@ absl::Status ApplyStatuses(Vault& vault, const StatusChanges& statuses, Act act,
   return absl::OkStatus();
 }
 
+absl::StatusOr<Applied> ApplyInPublication(Vault& vault, uint64_t publication, const ApplyStep& step,
+                                           Plan plan) {
+  Author author = vault.log().author();
+  author.publication = publication;
+  const OfficeLog::As as(vault.log(), std::move(author));
+  return step(std::move(plan));
+}
+
 }  // namespace symbolon::office

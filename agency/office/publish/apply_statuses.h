@@ -15,4 +15,8 @@ namespace symbolon::office {
 absl::Status ApplyStatuses(Vault& vault, const StatusChanges& statuses, Act act, const ApplyStep& step,
                            ConcurrentChanges* concurrent);
 
+// Carries out a plan as a change of this publication, so that undoing the publication takes it back.
+absl::StatusOr<Applied> ApplyInPublication(Vault& vault, uint64_t publication, const ApplyStep& step,
+                                           Plan plan);
+
 }  // namespace symbolon::office

@@ -11,7 +11,13 @@ namespace {
 // Earlier releases have left only the short checksum of each publication. Among those of many years, one would fit by chance.
 constexpr uint64_t kShortChecksumLastsMs = kMsOfHour * 24 * 366;
 
-// `similar` are the publications with the table's short checksum.
+// Returns the publications with the table's short checksum.
+absl::StatusOr<std::vector<Publication>> SimilarRuns(Vault& vault, const TableInput& table,
+                                                     const TablePlan& plan) {
+  return Publications(vault).OfTable(plan.run.checksum(),
+                                     table.now_ms - std::min(table.now_ms, kShortChecksumLastsMs));
+}
+
 std::optional<RunMemory::Table> FindEarlierRun(const Source& source, const TableInput& table,
                                                uint32_t checksum, const std::vector<Publication>& similar) {
   const std::vector<RunMemory::Table>& tables = table.memory.tables;
@@ -46,9 +52,7 @@ absl::StatusOr<bool> TakesBackLaterRun(Vault& vault, const TableInput& table, co
   if (table.mapping.only_statuses || plan.changes.changes.empty()) return false;
   Publications publications(vault);
   const Source& source = vault.log().author().source;
-  ASSIGN_OR_RETURN(const std::vector<Publication> similar,
-                   publications.OfTable(plan.run.checksum(),
-                                        table.now_ms - std::min(table.now_ms, kShortChecksumLastsMs)));
+  ASSIGN_OR_RETURN(const std::vector<Publication> similar, SimilarRuns(vault, table, plan));
   const auto earlier = FindEarlierRun(source, table, plan.survey.checksum_of_cells, similar);
   if (!earlier) return false;
   for (const auto& [change, line, is_counted] : plan.changes.changes) {
@@ -73,10 +77,11 @@ absl::StatusOr<bool> TakesBackLaterRun(Vault& vault, const TableInput& table, co
   return false;
 }
 
-void KeepConfirmedEndings(const TableInput& table, TablePlan& plan) {
-  if (table.mapping.only_statuses || std::ranges::count(table.memory.tables, plan.survey.checksum_of_cells,
-                                                        &RunMemory::Table::checksum) == 0)
-    return;
+absl::Status KeepConfirmedEndings(Vault& vault, const TableInput& table, TablePlan& plan) {
+  if (table.mapping.only_statuses || table.memory.held.empty()) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::vector<Publication> similar, SimilarRuns(vault, table, plan));
+  if (!FindEarlierRun(vault.log().author().source, table, plan.survey.checksum_of_cells, similar))
+    return absl::OkStatus();
   const auto contradicts_person = [&](const PlannedStatus& one) {
     if (one.act != Act::kReinstate || !one.is_provisional) return false;
     for (const RowChange& row : table.memory.HeldFor(one.number)) {
@@ -87,6 +92,7 @@ void KeepConfirmedEndings(const TableInput& table, TablePlan& plan) {
     return false;
   };
   plan.statuses.Drop(contradicts_person, std::nullopt);
+  return absl::OkStatus();
 }
 
 }  // namespace symbolon::office

@@ -13,6 +13,6 @@ absl::StatusOr<bool> TakesBackLaterRun(Vault& vault, const TableInput& table, co
 
 // A person has confirmed the revocations and suspensions of a held table, and an earlier table knows nothing of them. If the
 // plan is that of an earlier table, this takes the lifting of their provisional suspensions out of it, and keeps their rows.
-void KeepConfirmedEndings(const TableInput& table, TablePlan& plan);
+absl::Status KeepConfirmedEndings(Vault& vault, const TableInput& table, TablePlan& plan);
 
 }  // namespace symbolon::office

@@ -65,7 +65,7 @@ absl::Status CheckLimit(Vault& vault, const TableInput& table, TablePlan& plan) 
     plan.changes.changes.clear();
     plan.changes.new_rows.clear();
   }
-  KeepConfirmedEndings(table, plan);
+  RETURN_IF_ERROR(KeepConfirmedEndings(vault, table, plan));
   plan.changes.AddStatuses(plan.statuses);
   const uint64_t days = table.memory.AllowanceDays(table.now_ms);
   const uint64_t most = MostOfOneKind(table.memory, plan, table.now_ms);

@@ -6,6 +6,7 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "office/publish/apply_statuses.h"
 #include "office/publish/lines_text.h"
 #include "office/rules/undo.h"
 #include "office/vault/records/number_shape.h"
@@ -114,9 +115,8 @@ absl::StatusOr<uint64_t> TableRun::CarryOut(uint64_t now_ms, const ApplyStep& st
                                             const std::function<absl::Status(const ApplyStep&)>& steps) {
   publication_.time_ms = now_ms;
   RETURN_IF_ERROR(steps([&](Plan plan) -> absl::StatusOr<Applied> {
-    ASSIGN_OR_RETURN(Author author, AuthorOfRun());
-    const OfficeLog::As as(vault_.log(), std::move(author));
-    return step(std::move(plan));
+    ASSIGN_OR_RETURN(const Author author, AuthorOfRun());
+    return ApplyInPublication(vault_, author.publication, step, std::move(plan));
   }));
   // The vault knows one publication for such a number. Without it, only a clerk can free the number.
   for (const uint64_t key : ended_by_several_) RETURN_IF_ERROR(Publications(vault_).NoteEndedNumber(key));
