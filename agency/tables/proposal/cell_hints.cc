@@ -15,7 +15,6 @@
 #include "identity/catalogue/catalogue.h"
 #include "tables/proposal/column_slots.h"
 #include "tables/proposal/proposal.h"
-#include "tables/proposal/status_shape.h"
 #include "tables/proposal/table_sample.h"
 
 namespace symbolon::office {
@@ -51,9 +50,7 @@ std::vector<const ColumnFacts*> DateColumnsInOrder(const std::vector<const Colum
                                                    size_t rows) {
   std::vector<std::pair<std::vector<Bytes>, const ColumnFacts*>> dates;
   for (const ColumnFacts* const facts : columns) {
-    if (!facts->date.format.empty() && !facts->date.may_be_numbers && facts->column->filled * 2 > rows &&
-        !NamesCancellation(facts->column->name))
-      dates.emplace_back(SortedDays(*facts), facts);
+    if (facts->HasDateOfMostRows(rows)) dates.emplace_back(SortedDays(*facts), facts);
   }
   std::ranges::sort(dates);
   std::vector<const ColumnFacts*> sorted;

@@ -8,6 +8,7 @@
 #include "identity/canonical/country.h"
 #include "identity/canonical/subdivision.h"
 #include "identity/canonical/unicode.h"
+#include "tables/proposal/status_shape.h"
 #include "tables/text/visa_words.h"
 
 namespace symbolon::office {
@@ -99,6 +100,11 @@ ColumnMeaning ColumnFacts::CertainMeaning() const {
 
 const std::string& ColumnFacts::CertainHeading() const {
   return column->group.heading.empty() || column->group.is_exact ? column->name : column->group.own;
+}
+
+bool ColumnFacts::HasDateOfMostRows(size_t rows) const {
+  return !date.format.empty() && !date.may_be_numbers && column->filled * 2 > rows &&
+         !NamesCancellation(column->name);
 }
 
 bool ColumnFacts::IsAboutPassport() const {

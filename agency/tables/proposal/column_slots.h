@@ -30,6 +30,8 @@ struct ColumnFacts {
   const std::string& CertainHeading() const;
   // Whether its name refers to a passport or a "document", and not to a visa.
   bool IsAboutPassport() const;
+  // Whether it may have a date that every record needs. A column that marks cancelled entries has dates only for those.
+  bool HasDateOfMostRows(size_t rows) const;
 };
 
 // Whether most of its texts are words without a digit, as names are.

@@ -16,7 +16,6 @@
 #include "tables/proposal/proposal_steps.h"
 #include "tables/proposal/sex_guess.h"
 #include "tables/proposal/spouses.h"
-#include "tables/proposal/status_shape.h"
 
 namespace symbolon::office {
 namespace {
@@ -119,10 +118,7 @@ class Proposer {
     for (const ColumnFacts& facts : columns_) {
       const bool is_free = facts.column->usable && !facts.is_chosen && facts.meaning.whose.empty() &&
                            result_.FieldOf(facts.column->name) == nullptr;
-      if (!is_free || facts.date.format.empty() || facts.date.may_be_numbers) continue;
-      // Every record needs this date, and a column that marks cancelled entries has it only for those.
-      if (NamesCancellation(facts.column->name) || facts.column->filled * 2 <= result_.table.rows.size())
-        continue;
+      if (!is_free || !facts.HasDateOfMostRows(result_.table.rows.size())) continue;
       if (found != nullptr) return;
       found = &facts;
     }

@@ -25,7 +25,8 @@ constexpr std::array kReasons = std::to_array<Reason>({
     {RejectCode::kNoName, "no_name",
      "The person has no name. At least one of the columns for names needs a value."},
     {RejectCode::kBadDate, "bad_date",
-     "There is no such day, or it is written in a way that cannot be read. For an estimated date, write only "
+     "There is no such day, or it is written in a way that cannot be read. For an estimated date of birth, "
+     "write only "
      "the year."},
     {RejectCode::kDayWithoutMonth, "day_without_month",
      "The date has a day, but no month. Add the month, or delete the day."},
