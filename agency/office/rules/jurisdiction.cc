@@ -6,9 +6,12 @@
 
 namespace symbolon::office {
 
+bool IsAuthenticated(const Actor& actor) {
+  return !actor.stamp.empty() || actor.is_unnamed_token;
+}
+
 bool HasWholeVault(const Actor& actor) {
-  return actor.kind != Actor::Kind::kNobody && actor.office == kWholeAgency && actor.stamp.empty() &&
-         !actor.is_unnamed_token;
+  return actor.kind != Actor::Kind::kNobody && actor.office == kWholeAgency && !IsAuthenticated(actor);
 }
 
 bool IsRestricted(const HeldRecord& held) {

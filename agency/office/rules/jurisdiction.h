@@ -24,6 +24,8 @@ inline uint64_t TypeBit(const identity::RecordType& type) {
 
 inline constexpr char kReasonOtherOffice[] = "other_office";
 
+// Whether the actor has come in by a log-in or a token, and not by access to the vault's files.
+bool IsAuthenticated(const Actor& actor);
 // True for an actor (the acting user) with no log-in, token or office. That user holds the vault's key, so no
 // record can be hidden from them.
 bool HasWholeVault(const Actor& actor);

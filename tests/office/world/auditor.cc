@@ -17,34 +17,34 @@ LogLines NewestLines(office::Vault& vault, uint64_t most) {
 
 // Clerks act only where DemandApprovals has set its rules.
 void DemandLine(const LogLines& lines, office::RecordId id, const std::set<std::string>& acts,
-                bool is_confirmed) {
+                bool is_approved) {
   const auto line = std::find_if(lines.rbegin(), lines.rend(), [&](const office::LogLine& one) {
     return acts.contains(one.act) && (office::IdRanges::Parse(one.records).value().Has(id) ||
                                       office::IdRanges::Parse(one.successors).value().Has(id));
   });
   Demand(line != lines.rend(), fmt::format("the ledger has a change before the log; id {}", id));
   const bool has_rule =
-      !is_confirmed && (line->act == "revoke" || line->act == "reinstate" || line->act == "correct");
+      !is_approved && (line->act == "revoke" || line->act == "reinstate" || line->act == "correct");
   Demand(
       line->actor_kind != "clerk" || !has_rule || (!line->approver.empty() && line->approver != line->actor),
       fmt::format("a change lacks its approval; {} of id {}", line->act, id));
 }
 
-void DemandLinesOf(office::Vault& vault, const ledger::EntryHeader& entry, bool is_confirmed) {
+void DemandLinesOf(office::Vault& vault, const ledger::EntryHeader& entry, bool is_approved) {
   constexpr uint64_t kMoreThanOneCallWrites = 60;
   const LogLines lines = NewestLines(vault, kMoreThanOneCallWrites);
   if (entry.kind == ledger::Kind::kBatch)
     return DemandLine(lines, Must(vault.outbox().Pending()).at(0), {"publish", "correct", "reissue"},
-                      is_confirmed);
+                      is_approved);
   const auto sent = Must(ledger::DecodeSignedStatusTransaction(entry.payload));
   for (const ledger::StatusChange& change : sent.transaction.changes) {
     const auto id = Must(vault.records().ByAttestation(app::AttestationNumber(change.attestation_number)));
     if (!id) continue;  // The vault has lost it, or a thief has made it.
     if (Must(vault.records().NewestVersionOf(*id)) != *id) {
-      DemandLine(lines, *id, {"correct", "reissue"}, is_confirmed);
+      DemandLine(lines, *id, {"correct", "reissue"}, is_approved);
     } else {
       DemandLine(lines, *id, {std::string(ActName(office::ActOf(change.status))), "erase", "submit"},
-                 is_confirmed);
+                 is_approved);
     }
   }
 }
@@ -73,7 +73,7 @@ std::string ObjectionToLog(Site& site, const ledger::EntryHeader& entry) try {
   if (entry.kind == ledger::Kind::kTags) return "";
   const auto vault = site.LeaseVault();
   const office::OfficeLog::As administrator(vault->log(), {office::SystemUser()});
-  DemandLinesOf(*vault, entry, site.runs_confirmed_table);
+  DemandLinesOf(*vault, entry, site.runs_approved_table);
   return "";
 } catch (const std::exception& broken) {
   return broken.what();

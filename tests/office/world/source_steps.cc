@@ -515,11 +515,11 @@ Result<app::TableReport> LetThroughIfHeld(World& world, Scene scene, const app::
   if (!first.reply || !first.reply->held) return first;
   Demand(world.tables.count(Must(files::ReadWholeFile(table.file, 1 << 20))) > 1, "a new table is held");
   scene.must_finish = true;
-  world.Do(scene, app::DecideCase{first.reply->past_limit_case, "apply"});
   Site& site = world.sites[scene.site];
-  site.runs_confirmed_table = true;
+  site.runs_approved_table =
+      world.Do(scene, app::DecideCase{first.reply->past_limit_case, "apply"}).was_approved;
   auto again = world.Do(scene, table);
-  site.runs_confirmed_table = false;
+  site.runs_approved_table = false;
   return again;
 }
 

@@ -196,7 +196,10 @@ Outcome World::Perform(const Scene& scene, const app::Policy& policy, const Call
   TheMachine().clock_error_ms = site.clock_error_ms;
   // A request that a power cut leaves behind would be taken for the next one.
   Outcome outcome = Attempt(scene, policy.name, work, !site.settings.needs_approvals || scene.by_approver);
-  if (ReasonOf(outcome.status) == "approval_needed") outcome = WithApproval(scene, policy.name, work);
+  if (ReasonOf(outcome.status) == "approval_needed") {
+    outcome = WithApproval(scene, policy.name, work);
+    outcome.was_approved = true;
+  }
   if (outcome.effect == Effect::kMaybe && scene.must_finish) {
     outcome = Attempt(scene, policy.name, work, false);
     // Refusing the second attempt does not undo the first.

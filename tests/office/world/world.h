@@ -36,6 +36,7 @@ inline Scene About(Entry& entry, std::string detail = "") {
 struct Outcome {
   Effect effect = Effect::kNo;
   absl::Status status{};
+  bool was_approved = false;
 };
 
 template <typename Reply>

@@ -6,6 +6,7 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/visible.h"
+#include "office/rules/jurisdiction.h"
 #include "office/vault/base/vault_storage.h"
 #include "office/vault/database/queries.h"
 #include "office/vault/log/office_log.h"
@@ -66,7 +67,7 @@ absl::StatusOr<Actor> Offices::ActFor(Actor actor, const std::string& code) {
   if (!is_within)
     return WithReason(absl::FailedPreconditionError(code + " is outside your jurisdiction"),
                       kReasonOtherOffice);
-  actor.is_visiting |= (!actor.stamp.empty() || actor.is_unnamed_token) && actor.office != office.id;
+  actor.is_visiting |= IsAuthenticated(actor) && actor.office != office.id;
   actor.office = office.id;
   return actor;
 }
