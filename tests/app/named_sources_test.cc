@@ -95,6 +95,16 @@ TEST_F(NamedSource, TakesOverAllOfAFormerSourceForGood) {
   EXPECT_EQ(std::ranges::count(sources, UnnamedSourceOf(birth_), &office::OfficeSource::name), 0);
 }
 
+TEST_F(NamedSource, RestoresAFatherThatItHasRemovedThoughItsFormerSourceHasMissedBoth) {
+  const auto with_father = [&](const char* name) { return birth_.With({{"father_family_name", name}}); };
+  Export(with_father("First"), "valid", heading_);
+  Run(with_father("Second"));
+  for (const char* name : {"", "Second"}) {
+    Run(with_father(name), "valid", TakingOver(with_father("First")));
+    EXPECT_EQ(Value(birth_, "father_family_name"), name);
+  }
+}
+
 TEST_F(NamedSource, RepeatsNoOpenCaseOfItsFormerSource) {
   const Paper forged = Add({});
   Do(RevokeRecords{The(forged)}, "fraud");

@@ -134,7 +134,12 @@ absl::Status RowSources::AddTableChanges(RecordId id, HeldRecord& held) {
       // A mended mapping, or a narrower table under release 0.5.0, has removed the value without deciding about it.
       ASSIGN_OR_RETURN(const auto runs,
                        value.after == Sha256("") ? RunsFor(held, vault_.log().office()) : std::vector<Run>());
-      const auto lacks_slot = [&, at = slot](const Run& run) { return run.id == by && !run.slots[at]; };
+      // A Latin name that goes with its original is decided by the original's column.
+      const bool follows_original = held.record.type->slots[slot].type == identity::ValueType::kLatinName &&
+                                    event.values.contains(slot - 2);
+      const auto lacks_slot = [&, at = slot](const Run& run) {
+        return run.id == by && !run.slots[at] && !(follows_original && run.slots[at - 2]);
+      };
       if (std::ranges::any_of(runs, lacks_slot)) continue;
       const uint64_t before = MarkOfValue(value.before);
       held.tables.changes.push_back({slot, before, MarkOfValue(value.after), by, event.source_name});

@@ -215,8 +215,9 @@ void RunTable(Town& town, Source& source, const std::string& office, const app::
   job.has_succeeded = report.exit_code() == kOk;
   job.publication = report.publication.value_or(0);
   if (source.layout.name.empty()) {
-    source.unnamed_as = UnnamedSourceOf(table);
-    town.titles[source.unnamed_as] = source.title;
+    town.titles[UnnamedSourceOf(table)] = source.title;
+    // A table that was refused whole leaves no source behind.
+    if (job.is_applied || job.is_held || job.publication != 0) source.unnamed_as = UnnamedSourceOf(table);
   }
   for (const office::ReasonSum& sum : report.sums) {
     if (sum.reason == "past_limit") town.stage.Trace("    " + sum.sentence);
