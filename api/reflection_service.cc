@@ -25,7 +25,7 @@ namespace {
 constexpr int kMaxReflectionStreams = 16;  // of one caller
 
 std::vector<const google::protobuf::ServiceDescriptor*> ServicesOfNode() {
-  std::vector<const google::protobuf::ServiceDescriptor*> services;
+  std::vector<const google::protobuf::ServiceDescriptor*> services = {&HealthService()};
   for (const auto& [method, roles] : RpcRules()) {
     if (!method.starts_with("/symbolon.")) continue;
     const std::string name = method.substr(1, method.rfind('/') - 1);

@@ -1,13 +1,13 @@
 #include "client/json.h"
 
 #include "base/error_reason.h"
+#include "base/json_reader.h"
 
 namespace symbolon {
 
 Json ParseJson(std::string_view text) {
-  constexpr int kDeepest = 16;
-  const auto is_ours = [](int depth, Json::parse_event_t, const Json&) { return depth <= kDeepest; };
-  return Json::parse(text, is_ours, /*allow_exceptions=*/false);
+  std::expected<Json, JsonFault> read = ReadJsonWithin<Json>(text);
+  return read ? *std::move(read) : Json(Json::value_t::discarded);
 }
 
 std::string TextField(const Json& json, const char* name) {

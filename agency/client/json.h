@@ -12,8 +12,7 @@ namespace symbolon {
 // This type keeps the keys of an object in the order of insertion. documents::Json sorts them.
 using Json = nlohmann::ordered_json;
 
-// Parses untrusted text. The result is_discarded() if the text is not JSON. Values that are nested deeper than any
-// Symbolon format needs are dropped, because copying them could overflow the stack.
+// Parses untrusted text. The result is_discarded() if the reader refuses it (base/json_reader.h).
 Json ParseJson(std::string_view text);
 
 // Returns an empty string if the field is missing or is not a string.

@@ -47,6 +47,8 @@ bool IsWordForNone(ByteView text) {
                                             "ILLEGIBLE",
                                             "MISSING",
                                             "REDACTED",
+                                            "REFUSED",
+                                            "DECLINED",
                                             "UNKOWN",
                                             "UNNAMED",
                                             "DECEASED",

@@ -1,6 +1,7 @@
 #include "api/internal/schema.h"
 
 #include <google/protobuf/descriptor.pb.h>
+#include <google/protobuf/text_format.h>
 #include <grpcpp/support/status.h>
 
 #include <algorithm>
@@ -8,6 +9,18 @@
 
 namespace symbolon::api::internal {
 namespace {
+
+constexpr char kHealthProto[] = R"(
+  name: "grpc/health/v1/health.proto" package: "grpc.health.v1" syntax: "proto3"
+  message_type { name: "HealthCheckRequest" field { name: "service" number: 1 type: TYPE_STRING } }
+  message_type { name: "HealthCheckResponse"
+    field { name: "status" number: 1 type: TYPE_ENUM type_name: "ServingStatus" }
+    enum_type { name: "ServingStatus" value { name: "UNKNOWN" number: 0 } value { name: "SERVING" number: 1 }
+                value { name: "NOT_SERVING" number: 2 } value { name: "SERVICE_UNKNOWN" number: 3 } } }
+  service { name: "Health"
+    method { name: "Check" input_type: "HealthCheckRequest" output_type: "HealthCheckResponse" }
+    method { name: "Watch" input_type: "HealthCheckRequest" output_type: "HealthCheckResponse"
+             server_streaming: true } })";
 
 google::protobuf::FileDescriptorProto ProtoOf(const google::protobuf::FileDescriptor& file) {
   google::protobuf::FileDescriptorProto proto;
@@ -26,6 +39,16 @@ void Describe(const google::protobuf::FileDescriptor& file, reflection::Files& f
 }
 
 }  // namespace
+
+const google::protobuf::ServiceDescriptor& HealthService() {
+  static google::protobuf::DescriptorPool pool;
+  static const google::protobuf::FileDescriptor* const built = [] {
+    google::protobuf::FileDescriptorProto file;
+    google::protobuf::TextFormat::ParseFromString(kHealthProto, &file);
+    return pool.BuildFile(file);
+  }();
+  return *built->service(0);
+}
 
 Schema::Schema(const std::vector<const google::protobuf::ServiceDescriptor*>& services,
                const std::vector<const google::protobuf::FileDescriptor*>& more_files) {

@@ -11,6 +11,9 @@
 
 namespace symbolon::api::internal {
 
+// Returns the descriptor of gRPC's standard health service, which the library does not export.
+const google::protobuf::ServiceDescriptor& HealthService();
+
 // Describes only the given services and their .proto files, and hides the program's other descriptors. Thread-safe.
 class Schema {
  public:

@@ -1,4 +1,4 @@
-symbolon_room(base DEPENDS absl::cord absl::status absl::statusor absl::time fmt::fmt OpenSSL::Crypto PkgConfig::sodium)
+symbolon_room(base DEPENDS absl::cord absl::status absl::statusor absl::strings absl::time fmt::fmt OpenSSL::Crypto PkgConfig::sodium)
 # Only macros of ICU are used, so a node does not load it.
 target_include_directories(symbolon_base SYSTEM PRIVATE ${ICU_INCLUDE_DIRS})
 if(IPSEC_MB)

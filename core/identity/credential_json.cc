@@ -1,4 +1,4 @@
-// The JSON form of a credential. nlohmann's exceptions end in this file.
+// The JSON form of a credential.
 
 #include <fmt/format.h>
 
@@ -7,6 +7,7 @@
 
 #include "base/encoding.h"
 #include "base/format0.h"
+#include "base/json_reader.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "identity/credential.h"
@@ -23,14 +24,6 @@ constexpr char kCredentialOfFormat0[] = "symbolon-credential/v1";
 
 absl::Status Refuse(const std::string& field, const std::string& why) {
   return absl::InvalidArgumentError(fmt::format("credential: field {}: {}", field, why));
-}
-
-// A name from the file as a message may repeat it: an identifier, or nothing of it.
-std::string Printable(const std::string& name) {
-  const bool identifier =
-      !name.empty() && name.size() <= 64 &&
-      name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_") == std::string::npos;
-  return identifier ? name : "(not an identifier)";
 }
 
 // Wipes every string of a document when the scope ends: the secret and the values were in it.
@@ -55,59 +48,21 @@ class WipeStringsOnExit {
   Json& document_;
 };
 
-// Refuses what JSON leaves open: a name that is repeated, and nesting deeper than a credential has.
-class Strictness {
- public:
-  bool operator()(int depth, json::parse_event_t event, json& parsed) {
-    if (event == json::parse_event_t::object_start || event == json::parse_event_t::array_start) {
-      if (depth > 1) too_deep_ = true;
-      names_.emplace_back();
-    } else if (event == json::parse_event_t::object_end || event == json::parse_event_t::array_end) {
-      names_.pop_back();
-    } else if (event == json::parse_event_t::key) {
-      const auto& name = parsed.get_ref<const std::string&>();
-      if (!names_.back().insert(name).second && repeated_.empty()) repeated_ = Printable(name);
-    }
-    return !too_deep_;
-  }
-
-  absl::Status status() const {
-    if (!repeated_.empty()) return Refuse(repeated_, "occurs twice");
-    if (too_deep_) return absl::InvalidArgumentError("credential: nested deeper than a credential is");
-    return absl::OkStatus();
-  }
-
- private:
-  std::vector<std::set<std::string>> names_;
-  std::string repeated_;
-  bool too_deep_ = false;
-};
-
 absl::StatusOr<json> Parse(std::string_view text) {
   if (text.size() > kMaxCredentialText) {
     return absl::InvalidArgumentError("credential: the file is too long to be a credential");
   }
-  // The parser takes a NUL for the end.
-  if (text.find('\0') != std::string_view::npos) return absl::InvalidArgumentError("credential: not JSON");
-  Strictness strict;
-  try {
-    json document = json::parse(text, std::ref(strict));
-    if (absl::Status status = strict.status(); !status.ok()) return status;
-    if (!document.is_object()) return absl::InvalidArgumentError("credential: not a JSON object");
-    return document;
-  } catch (const json::parse_error& e) {
-    // The parser's own message quotes the text, which may be a personal value.
-    return absl::InvalidArgumentError(fmt::format("credential: not JSON at byte {}", e.byte));
-  } catch (const std::exception&) {
-    return absl::InvalidArgumentError("credential: not JSON");
-  }
+  std::expected<json, JsonFault> document = ReadJsonWithin<json>(text, {.depth = 2});
+  if (!document) return absl::InvalidArgumentError("credential: " + document.error().text);
+  if (!document->is_object()) return absl::InvalidArgumentError("credential: not a JSON object");
+  return *std::move(document);
 }
 
 // `fields` are those of its format alone.
 absl::Status CheckFields(const json& document, std::set<std::string> fields) {
   fields.insert({"format", "network", "record_type", "record_version", "attributes", "secret"});
   for (const auto& [name, value] : document.items()) {
-    if (!fields.contains(name)) return Refuse(Printable(name), "is not a field of a credential");
+    if (!fields.contains(name)) return Refuse(PrintableName(name), "is not a field of a credential");
   }
   for (const std::string& name : fields) {
     if (!document.contains(name)) return Refuse(name, "is missing");
@@ -167,7 +122,7 @@ absl::Status ReadAttributes(const json& document, Record& record) {
   for (const auto& [name, value] : attributes.items()) {
     const Slot* slot = FindSlot(*record.type, name);
     if (slot == nullptr) {
-      return Refuse("attributes." + Printable(name),
+      return Refuse("attributes." + PrintableName(name),
                     fmt::format("record type {} has no attribute of this name", record.type->name));
     }
     ASSIGN_OR_RETURN(record.values[slot->number], AttributeValue(*slot, value));

@@ -19,9 +19,8 @@ TEST(GivenJson, NamesTheKeyWhoseValueIsNoText) {
                 HasSubstr("the value of given_name"));
 }
 
-TEST(GivenJson, AKeyMayBeRepeatedOnlyWithTheSameValue) {
-  EXPECT_THAT(ErrorOf(R"({"sex": "F", "sex": "M"})"), HasSubstr("the key sex is there twice"));
-  EXPECT_EQ(ParseGivenAttributes(R"({"sex": "F", "sex": "F"})").value(), (GivenAttributes{{"sex", "F"}}));
+TEST(GivenJson, NamesAKeyThatIsRepeated) {
+  EXPECT_THAT(ErrorOf(R"({"sex": "F", "sex": "M"})"), HasSubstr("sex: occurs twice"));
 }
 
 TEST(GivenJson, NeedsOneWholeObject) {

@@ -3,52 +3,20 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <set>
 
+#include "base/json_reader.h"
 #include "base/status_macros.h"
 #include "base/utf8.h"
 
 namespace symbolon::documents {
 namespace {
 
-constexpr size_t kMaxDepth = 16;
 constexpr int64_t kMaxInteger = (int64_t{1} << 53) - 1;  // what every reader's double holds exactly
 
 bool IsExact(const Json& integer) {
   if (integer.is_number_unsigned()) return integer.get<uint64_t>() <= static_cast<uint64_t>(kMaxInteger);
   return integer.get<int64_t>() >= -kMaxInteger && integer.get<int64_t>() <= kMaxInteger;
 }
-
-// Ends at the first thing that two programs may read differently. The library can look for it while it builds the value, but
-// then needs a time that grows with the square of the text.
-class Strictness : public nlohmann::json_sax<Json> {
- public:
-  bool null() override { return true; }
-  bool boolean(bool) override { return true; }
-  bool number_integer(number_integer_t) override { return true; }
-  bool number_unsigned(number_unsigned_t) override { return true; }
-  bool number_float(number_float_t, const string_t&) override { return true; }
-  bool string(string_t&) override { return true; }
-  bool binary(binary_t&) override { return true; }
-  bool start_object(size_t) override { return Deeper(); }
-  bool key(string_t& name) override { return names_.back().insert(name).second; }
-  bool end_object() override { return Higher(); }
-  bool start_array(size_t) override { return Deeper(); }
-  bool end_array() override { return Higher(); }
-  bool parse_error(size_t, const std::string&, const nlohmann::detail::exception&) override { return false; }
-
- private:
-  bool Deeper() {
-    names_.emplace_back();
-    return names_.size() <= kMaxDepth;
-  }
-  bool Higher() {
-    names_.pop_back();
-    return true;
-  }
-
-  std::vector<std::set<std::string>> names_;  // of each object that is open
-};
 
 // RFC 8785 sorts names by UTF-16 units. That differs from the order of UTF-8 bytes in one case: characters past U+FFFF
 // (first byte F0 to F4) come before U+E000 to U+FFFF (first byte EE or EF).
@@ -109,14 +77,9 @@ const Json* FindMember(const Json& object, std::string_view name) {
 }  // namespace
 
 absl::StatusOr<Json> ReadJson(ByteView text, std::string_view what) {
-  Strictness strictness;
-  // The library takes a zero byte for the end.
-  if (text.find('\0') != ByteView::npos || !Json::sax_parse(text, &strictness)) {
-    return absl::InvalidArgumentError(
-        fmt::format("{}: not a JSON text in which each name is given once, nested at most {} levels deep",
-                    what, kMaxDepth));
-  }
-  return Json::parse(text);
+  std::expected<Json, JsonFault> read = ReadJsonWithin<Json>(text);
+  if (read) return *std::move(read);
+  return absl::InvalidArgumentError(fmt::format("{}: {}", what, read.error().text));
 }
 
 absl::StatusOr<Bytes> CanonicalJson(const Json& value) {

@@ -4,9 +4,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <set>
 
 #include "base/format0.h"
+#include "base/json_reader.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/json.h"
@@ -20,27 +20,18 @@ constexpr std::string_view kNeedsSegments = ",\n \"needs_segments\": true";
 
 // Refuses an unknown field, and one that occurs twice: two programs would read two networks from one file.
 absl::StatusOr<Json> ParseTrust(ByteView text) {
-  std::set<std::string> seen;
-  std::string refused;
-  const auto look = [&](int depth, Json::parse_event_t event, const Json& parsed) {
-    if (depth > 2) return false;  // no trust bundle is nested deeper
-    if (event != Json::parse_event_t::key || depth != 1 || !refused.empty()) return true;
-    const auto& name = parsed.get_ref<const std::string&>();
-    if (name != "format" && name != "genesis" && name != "membership" && name != "head" &&
-        name != "needs_segments") {
-      refused = fmt::format("field {}: is not a field of a trust bundle", name);
-    } else if (!seen.insert(name).second) {
-      refused = fmt::format("field {}: occurs twice", name);
-    }
-    return true;
-  };
-  Json json = Json::parse(text, look, false);
-  const bool whole = text.find('\0') == Bytes::npos;  // the parser takes a NUL for the end
-  if (!whole || !json.is_object() || json.value("format", Json()) != "symbolon-trust/v1") {
+  std::expected<Json, JsonFault> json = ReadJsonWithin<Json>(text);
+  if (!json && json.error().kind == JsonFault::kRepeatedName)
+    return absl::InvalidArgumentError(json.error().text);
+  if (!json || !json->is_object() || json->value("format", Json()) != "symbolon-trust/v1")
     return absl::InvalidArgumentError("not a trust bundle (format symbolon-trust/v1)");
+  for (const auto& [name, value] : json->items()) {
+    if (name != "format" && name != "genesis" && name != "membership" && name != "head" &&
+        name != "needs_segments")
+      return absl::InvalidArgumentError(
+          fmt::format("field {}: is not a field of a trust bundle", PrintableName(name)));
   }
-  if (!refused.empty()) return absl::InvalidArgumentError(refused);
-  return json;
+  return *std::move(json);
 }
 
 // The bytes of a JSON text in base64.

@@ -2,12 +2,13 @@
 
 #include <grpc/grpc_security_constants.h>
 #include <grpc/support/time.h>
-#include <grpcpp/impl/codegen/proto_utils.h>
 
 #include <algorithm>
 #include <utility>
 
+#include "api/internal/bounded.h"
 #include "base/error_reason.h"
+#include "base/json_reader.h"
 #include "serve/internal/error_details.h"
 #include "serve/internal/limits.h"
 #include "serve/internal/messages.h"
@@ -79,8 +80,8 @@ GrpcCall::Next GrpcCall::Read(google::protobuf::Message& request, std::chrono::m
   if (!Await(reading_, within)) return Next::kNothingYet;
   if (!reading_.ok) return Next::kEnd;
   has_asked_ = false;
-  const bool is_read =
-      grpc::SerializationTraits<google::protobuf::Message>::Deserialize(&incoming_, &request).ok();
+  constexpr api::internal::Bounds kOfAnyRequest = {kMaxRequestBytesWithFiles, kMaxValuesOfRequest};
+  const bool is_read = api::internal::ParseWithin(kOfAnyRequest, &incoming_, &request).ok();
   return is_read ? Next::kRequest : Next::kMalformed;
 }
 

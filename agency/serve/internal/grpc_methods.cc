@@ -12,6 +12,7 @@
 #include <string>
 
 #include "api/internal/schema.h"
+#include "base/json_reader.h"
 #include "base/status_macros.h"
 #include "serve/internal/descriptors.h"
 #include "serve/internal/limits.h"
@@ -20,17 +21,6 @@ namespace symbolon::serve::internal {
 namespace {
 
 using Next = GrpcCall::Next;
-
-// So that tools find the health service by reflection. On the wire, its messages are a StringValue and an Int32Value.
-constexpr char kHealthProto[] = R"(
-  name: "grpc/health/v1/health.proto" package: "grpc.health.v1" syntax: "proto3"
-  message_type { name: "HealthCheckRequest" field { name: "service" number: 1 type: TYPE_STRING } }
-  message_type { name: "HealthCheckResponse"
-    field { name: "status" number: 1 type: TYPE_ENUM type_name: "ServingStatus" }
-    enum_type { name: "ServingStatus" value { name: "UNKNOWN" number: 0 } value { name: "SERVING" number: 1 }
-                value { name: "NOT_SERVING" number: 2 } value { name: "SERVICE_UNKNOWN" number: 3 } } }
-  service { name: "Health"
-    method { name: "Check" input_type: "HealthCheckRequest" output_type: "HealthCheckResponse" } })";
 
 // So that tools can decode what RpcStatusOf encodes. The names and numbers are those of googleapis.
 constexpr char kStatusProto[] = R"(
@@ -70,7 +60,7 @@ const api::internal::Schema& ServiceSchema() {
       return pool.BuildFile(file);
     };
     return api::internal::Schema(
-        {CommentedProto().service(0), CommentedProto().service(1), build(kHealthProto)->service(0)},
+        {CommentedProto().service(0), CommentedProto().service(1), &api::internal::HealthService()},
         {build(kStatusProto), build(kErrorDetailsProto)});
   }();
   return schema;
@@ -79,9 +69,9 @@ const api::internal::Schema& ServiceSchema() {
 absl::Status WhyNoRequest(Next next, std::chrono::seconds waited) {
   if (next == Next::kNothingYet)
     return absl::DeadlineExceededError(fmt::format("no whole request came within {} s", waited.count()));
-  return absl::InvalidArgumentError(next == Next::kEnd
-                                        ? "the call has no request"
-                                        : "the request is no message of this method, or nested too deeply");
+  if (next == Next::kEnd) return absl::InvalidArgumentError("the call has no request");
+  return absl::InvalidArgumentError(fmt::format(
+      "the request is no message of this method, or has more than {} values", kMaxValuesOfRequest));
 }
 
 absl::Status ReadOne(GrpcCall& call, google::protobuf::Message& request) {
@@ -103,6 +93,7 @@ absl::StatusOr<std::string> AnswerUnary(GrpcCall& call, const Caller& caller, Me
   return reply->SerializeAsString();
 }
 
+// On the wire, its messages are a StringValue and an Int32Value.
 absl::StatusOr<std::string> AnswerHealth(GrpcCall& call, const Methods& methods) {
   google::protobuf::StringValue service;
   RETURN_IF_ERROR(ReadOne(call, service));
@@ -113,13 +104,13 @@ absl::StatusOr<std::string> AnswerHealth(GrpcCall& call, const Methods& methods)
   return status.SerializeAsString();
 }
 
-// Removing its token also ends a stream that is idle.
-absl::StatusOr<Next> AwaitPaper(GrpcCall& call, const Caller& caller, pb::VerifyRequest& paper) {
+// Removing its token, or stopping the service, also ends a stream that is idle.
+absl::StatusOr<Next> AwaitRequest(GrpcCall& call, const Caller& caller, Message& request) {
   Next next = Next::kNothingYet;
   for (std::chrono::seconds idle{0}; next == Next::kNothingYet && idle < kStreamIdle;
        idle += kNamedTokensReadEvery) {
-    next = call.Read(paper, kNamedTokensReadEvery);
-    RETURN_IF_ERROR(caller.check_token());
+    next = call.Read(request, kNamedTokensReadEvery);
+    RETURN_IF_ERROR(caller.check_still_admitted());
   }
   return next;
 }
@@ -139,7 +130,7 @@ absl::Status AnswerStream(GrpcCall& call, const Caller& caller, Methods& methods
       const bool is_first = papers.papers().empty();
       pb::VerifyRequest& paper = *papers.add_papers();
       ASSIGN_OR_RETURN(
-          next, is_first ? AwaitPaper(call, caller, paper) : call.Read(paper, std::chrono::seconds(0)));
+          next, is_first ? AwaitRequest(call, caller, paper) : call.Read(paper, std::chrono::seconds(0)));
       bytes += paper.ByteSizeLong();
       if (next != Next::kRequest) papers.mutable_papers()->RemoveLast();
     }
@@ -151,9 +142,9 @@ absl::Status AnswerStream(GrpcCall& call, const Caller& caller, Methods& methods
   }
 }
 
-absl::Status AnswerReflection(GrpcCall& call) {
+absl::Status AnswerReflection(GrpcCall& call, const Caller& caller) {
   for (reflection::Request request;;) {
-    const Next next = call.Read(request, kStreamIdle);
+    ASSIGN_OR_RETURN(const Next next, AwaitRequest(call, caller, request));
     if (next != Next::kRequest)
       return next == Next::kEnd ? absl::OkStatus() : WhyNoRequest(next, kStreamIdle);
     RETURN_IF_ERROR(call.Write(ServiceSchema().ReplyTo(request).SerializeAsString()));
@@ -168,7 +159,7 @@ void AnswerCall(GrpcCall& call, const Caller& caller, Methods& methods) {
     return call.Finish(AnswerStream(call, caller, methods));
   if (path == "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo" ||
       path == "/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo")
-    return call.Finish(AnswerReflection(call));
+    return call.Finish(AnswerReflection(call, caller));
   const absl::StatusOr<std::string> reply = path == "/grpc.health.v1.Health/Check"
                                                 ? AnswerHealth(call, methods)
                                                 : AnswerUnary(call, caller, methods);

@@ -11,6 +11,8 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
+#include "base/error_reason.h"
+#include "base/json_reader.h"
 #include "base/status_macros.h"
 #include "client/scans/zone.h"
 #include "office/pictures/picture_header.h"
@@ -45,17 +47,11 @@ std::string WhyNoJson(std::string_view body, std::string_view content_encoding) 
   return "the body is no JSON in UTF-8: is it cut off, or a line end not written as \\n?";
 }
 
-bool IsNestedTooDeeply(std::string_view json) {
-  int depth = 0;
-  bool in_string = false;
-  for (size_t i = 0; i < json.size() && depth <= kMaxJsonDepth; ++i) {
-    const char c = json[i];
-    if (c == '\\') ++i;
-    if (c == '"') in_string = !in_string;
-    if (!in_string && (c == '{' || c == '[')) ++depth;
-    if (!in_string && (c == '}' || c == ']')) --depth;
-  }
-  return depth > kMaxJsonDepth;
+absl::Status RefusalOfBody(const JsonFault& fault, std::string_view body, std::string_view content_encoding) {
+  if (fault.kind == JsonFault::kMalformed)
+    return absl::InvalidArgumentError(WhyNoJson(body, content_encoding));
+  const absl::Status refusal = absl::InvalidArgumentError("the body: " + fault.text);
+  return fault.kind == JsonFault::kTooManyValues ? WithReason(refusal, "too_many") : refusal;
 }
 
 absl::Status ParseMessage(std::string_view json, google::protobuf::Message& request) {
@@ -118,18 +114,15 @@ absl::Status ReadJsonBody(std::string_view body, std::string_view content_encodi
                           google::protobuf::Message& request) {
   if (constexpr std::string_view kMark = "\xef\xbb\xbf"; body.starts_with(kMark))
     body.remove_prefix(kMark.size());
-  // The parser of Protocol Buffers takes some texts that are no JSON, and has no limit for arrays in arrays.
-  if (!nlohmann::json::accept(body)) return absl::InvalidArgumentError(WhyNoJson(body, content_encoding));
-  if (IsNestedTooDeeply(body))
-    return absl::InvalidArgumentError(fmt::format("the body is nested deeper than {} levels", kMaxJsonDepth));
+  // The parser of Protocol Buffers takes some texts that are no JSON, and has no limits.
+  auto json = ReadJsonWithin<nlohmann::json>(body, {.depth = kMaxJsonDepth, .values = kMaxValuesOfRequest});
+  if (!json) return RefusalOfBody(json.error(), body, content_encoding);
   absl::Status read = ParseMessage(body, request);
   if (read.ok()) return read;
-  // Only a request that has failed pays for a second reading.
-  nlohmann::json json = nlohmann::json::parse(body, /*cb=*/nullptr, /*allow_exceptions=*/false);
   bool has_changed = false;
-  RETURN_IF_ERROR(MendFields(*request.GetDescriptor(), json, has_changed));
+  RETURN_IF_ERROR(MendFields(*request.GetDescriptor(), *json, has_changed));
   if (!has_changed) return read;
-  return ParseMessage(json.dump(), request);
+  return ParseMessage(json->dump(), request);
 }
 
 }  // namespace symbolon::serve::internal

@@ -8,7 +8,7 @@
 namespace symbolon::serve::internal {
 
 inline constexpr size_t kMaxRequestBytes = 4 << 20;
-inline constexpr int kMaxJsonDepth = 8;
+inline constexpr size_t kMaxJsonDepth = 8;
 inline constexpr int kMaxItems = 1000;  // documents or records in one request
 // With an emblem, so many PDF files exceed the 4 MiB that gRPC clients accept by default.
 inline constexpr int kMaxPdfs = 50;

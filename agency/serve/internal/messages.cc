@@ -88,6 +88,12 @@ bool IsRequired(const google::protobuf::FieldDescriptor& field) {
 }
 
 absl::StatusOr<Json> FieldsOf(const google::protobuf::Message& request) {
+  for (int i = 0; i < request.GetDescriptor()->field_count(); ++i) {
+    const google::protobuf::FieldDescriptor* const field = request.GetDescriptor()->field(i);
+    if (!field->is_repeated()) continue;
+    RETURN_IF_ERROR(CheckCount(request.GetReflection()->FieldSize(request, field), kMaxNames,
+                               std::string(field->name()).c_str()));
+  }
   std::string text;
   if (!google::protobuf::util::MessageToJsonString(request, &text).ok())
     return absl::InvalidArgumentError("the request has no JSON form");
@@ -101,7 +107,6 @@ absl::StatusOr<Json> FieldsOf(const google::protobuf::Message& request) {
       return absl::InvalidArgumentError(name + " is missing");
     if (std::count(value.begin(), value.end(), "") > 0)
       return absl::InvalidArgumentError(name + " has an empty value");
-    RETURN_IF_ERROR(CheckCount(value.size(), kMaxNames, name.c_str()));
     if (!value.is_null()) fields[name.starts_with("attestation_number") ? "attestation" : name] = value;
   }
   return fields;

@@ -15,6 +15,7 @@
 #include "identity/catalogue/catalogue.h"
 #include "tables/proposal/column_slots.h"
 #include "tables/proposal/proposal.h"
+#include "tables/proposal/status_shape.h"
 #include "tables/proposal/table_sample.h"
 
 namespace symbolon::office {

@@ -151,6 +151,11 @@ absl::Status Package::ReadPart(const std::string& part, XmlHandler& handler) {
   return absl::OkStatus();
 }
 
+bool Package::CountExpansion(uint64_t bytes) {
+  unpacked_ += bytes;
+  return unpacked_ <= kUnpackedBytesAtAnyRatio + kMaxUnpackRatio * source_->packed;
+}
+
 Package::Part::Part(Package& package, zip_file* file, uint64_t size, XmlHandler& handler)
     : package_(package), file_(file), left_(size), handler_(handler), parser_(XML_ParserCreate(nullptr)) {
   XML_SetUserData(parser_, this);
@@ -193,10 +198,8 @@ absl::StatusOr<bool> Package::Part::Feed() {
   if (count < 0) return package_.Failure();
   const auto size = static_cast<size_t>(count);
   // The stated size may be false, so what comes out is counted too.
-  package_.unpacked_ += size;
   bytes_since_event_ += size;
-  if (size > left_ || bytes_since_event_ > kMaxXmlTagBytes ||
-      package_.unpacked_ > kUnpackedBytesAtAnyRatio + kMaxUnpackRatio * package_.source_->packed) {
+  if (size > left_ || bytes_since_event_ > kMaxXmlTagBytes || !package_.CountExpansion(size)) {
     return Rejected(identity::RejectCode::kWorkbookTooLarge);
   }
   left_ -= size;

@@ -83,6 +83,9 @@ class Package {
   bool Has(const std::string& part) const;
   absl::StatusOr<std::unique_ptr<Part>> OpenPart(const std::string& part, XmlHandler& handler);
   absl::Status ReadPart(const std::string& part, XmlHandler& handler);
+  // Counts bytes that a handler has made from a reference, such as to a shared text, as if they had been unpacked. Returns
+  // false if the package has then yielded more than its size allows.
+  bool CountExpansion(uint64_t bytes);
 
  private:
   struct Source;

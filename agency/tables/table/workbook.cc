@@ -9,6 +9,7 @@
 #include <set>
 
 #include "base/status_macros.h"
+#include "identity/canonical/text.h"
 #include "identity/canonical/unicode.h"
 #include "tables/table/legacy_fonts.h"
 
@@ -49,13 +50,18 @@ std::string ColourOf(const XmlAttributes& attributes, bool of_font) {
 // "_x000D_" stands for a character that XML cannot hold.
 void Unescape(std::string& text) {
   constexpr size_t kLength = 7;
-  for (size_t at = text.find("_x"); at != std::string::npos; at = text.find("_x", at + 1)) {
+  std::string plain;
+  size_t done = 0;
+  for (size_t at = text.find("_x"); at != std::string::npos; at = text.find("_x", std::max(at + 1, done))) {
     if (at + kLength > text.size() || text[at + kLength - 1] != '_') continue;
     const std::optional<uint32_t> code = XmlNumber<uint32_t>(std::string_view(text).substr(at + 2, 4), 16);
     if (!code) continue;
     const bool is_half = *code >= 0xD800 && *code <= 0xDFFF;
-    text.replace(at, kLength, identity::EncodeUtf8({is_half ? U'\uFFFD' : static_cast<char32_t>(*code)}));
+    plain.append(text, done, at - done) +=
+        identity::EncodeUtf8({is_half ? U'\uFFFD' : static_cast<char32_t>(*code)});
+    done = at + kLength;
   }
+  text.replace(0, done, plain);
 }
 
 // Collects the text of a string or a value. Phonetic guides (rPh) are no part of it.
@@ -375,6 +381,12 @@ class Workbook::SheetReader : public RowSource, private TextCollector {
       if (row_bytes_ > kMaxRowBytes) problem = identity::RejectCode::kRowTooLong;
       if (column_ < row_.fields.size()) problem = identity::RejectCode::kBadWorkbook;
       if (problem) return;
+      // A few bytes can name a long shared text, a long format or a distant column. Texts as long as a value may repeat freely.
+      const size_t expanded = collected_.size() + column_ - row_.fields.size();
+      if (!book_.package_->CountExpansion(expanded - std::min(expanded, identity::kMaxTextBytes))) {
+        problem = identity::RejectCode::kWorkbookTooLarge;
+        return;
+      }
       row_.fields.resize(column_);
       row_.kinds.resize(column_);
       row_.fields.push_back(collected_);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <string>
 #include <utility>
@@ -89,13 +90,15 @@ std::vector<size_t> RowsOfRunTogether(std::string_view word) {
 // The rows of all words in the name, the longest words first. False if a word has none.
 bool FindRows(std::string_view text, std::set<size_t>& rows) {
   const Dictionary& dictionary = ColumnDictionary();
+  static const size_t longest =
+      std::ranges::max(dictionary | std::views::keys | std::views::transform(std::ranges::size));
   bool all_known = true;
   for (size_t at = 0; at < text.size();) {
     if (text[at] == ' ') {
       ++at;
       continue;
     }
-    size_t end = text.size();
+    size_t end = std::min(text.size(), at + longest);
     auto found = dictionary.end();
     for (; end > at; --end) {
       if (CanEndAt(text, end)) found = dictionary.find(text.substr(at, end - at));

@@ -252,7 +252,7 @@ constexpr std::array kReasons = std::to_array<Reason>({
      "The workbook is damaged or incomplete. Copy it again, or save it again from the spreadsheet program."},
     {RejectCode::kWorkbookTooLarge, "workbook_too_large",
      "The workbook is too large: it may unpack to at most 2 GiB and 100 times its size, with 128 MiB of "
-     "different texts. Divide it, or save it as CSV."},
+     "different texts. A long text counts for each of its cells. Divide it, or save it as CSV."},
     {RejectCode::kSeveralSheets, "several_sheets",
      "Several sheets of the workbook have these columns. Say which one to read."},
     {RejectCode::kOtherDateOrder, "other_date_order",

@@ -25,7 +25,7 @@ Canonical<std::u32string> CanonicalTextPoints(ByteView value) {
   if (!decoded.ok() || IsPlainText(value)) return decoded;
   std::u32string out;
   bool pending_space = false;
-  for (const char32_t c : Nfc(*decoded)) {
+  for (const char32_t c : *decoded) {
     if (IsInvisible(c)) continue;
     if (IsWhiteSpace(c)) {
       pending_space = !out.empty();
@@ -35,8 +35,10 @@ Canonical<std::u32string> CanonicalTextPoints(ByteView value) {
     if (pending_space) out.push_back(U' ');
     pending_space = false;
     out.push_back(c);
+    // No character is composed of more than two for each of its bytes.
+    if (out.size() > 2 * kMaxTextBytes) return RejectCode::kTooLong;
   }
-  // A letter and its mark may have met only now, because a character between them was removed.
+  // A letter and its mark may meet only now, because a character between them was removed.
   out = Nfc(out);
   if (EncodeUtf8(out).size() > kMaxTextBytes) return RejectCode::kTooLong;
   return out;

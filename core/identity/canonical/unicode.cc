@@ -23,7 +23,7 @@ bool AllBelow(const std::u32string& text, char32_t limit) {
   return std::all_of(text.begin(), text.end(), [limit](char32_t c) { return c < limit; });
 }
 
-icu::UnicodeString ToIcu(const std::u32string& text) {
+icu::UnicodeString ToIcu(std::u32string_view text) {
   return icu::UnicodeString::fromUTF32(reinterpret_cast<const UChar32*>(text.data()),
                                        static_cast<int32_t>(text.size()));
 }
@@ -37,9 +37,20 @@ std::u32string FromIcu(const icu::UnicodeString& text) {
   return out;
 }
 
+// Sorting a run of combining marks takes quadratic time. So a long run is normalised in pieces, much as in the Stream-Safe
+// Text Format of UAX #15. No canonical text has room for such a run.
 std::u32string Normalize(const icu::Normalizer2* normalizer, const std::u32string& text, UErrorCode status) {
-  const icu::UnicodeString out =
-      U_SUCCESS(status) ? normalizer->normalize(ToIcu(text), status) : icu::UnicodeString();
+  constexpr size_t kLongestRun = 160;
+  icu::UnicodeString out;
+  size_t start = 0;
+  for (size_t at = 0, run = 0; U_SUCCESS(status) && text.size() > kLongestRun && at < text.size(); ++at) {
+    run = normalizer->hasBoundaryBefore(static_cast<UChar32>(text[at])) ? 0 : run + 1;
+    if (run <= kLongestRun) continue;
+    out += normalizer->normalize(ToIcu(std::u32string_view(text).substr(start, at - start)), status);
+    start = at;
+    run = 0;
+  }
+  if (U_SUCCESS(status)) out += normalizer->normalize(ToIcu(std::u32string_view(text).substr(start)), status);
   // ICU has these tables in its library. It fails only if the installation is broken or there is no
   // memory left.
   if (U_FAILURE(status)) std::abort();

@@ -17,7 +17,7 @@ namespace symbolon::identity {
 Canonical<std::u32string> DecodeUtf8(ByteView bytes);
 Bytes EncodeUtf8(const std::u32string& text);
 
-// UAX #15.
+// UAX #15, in linear time: more than 160 combining marks in a row are not sorted as a whole.
 std::u32string Nfc(const std::u32string& text);
 std::u32string Nfkc(const std::u32string& text);
 std::u32string Nfd(const std::u32string& text);

@@ -119,6 +119,14 @@ TEST(Workbook, WhatCannotBeReadIsNamed) {
               ElementsAre("field_too_long"));
 }
 
+TEST(Workbook, ALongSharedTextCountsForEachOfItsCells) {
+  Xlsx book;
+  const std::string row = Xlsx::Row({book.Shared(std::string(60'000, 'a'))});
+  std::string rows;
+  for (int i = 0; i < 100; ++i) rows += row;
+  EXPECT_EQ(RowsOfSheet(book, rows).back(), "workbook_too_large");
+}
+
 TEST(Workbook, OneThatUnpacksToTooMuchIsRefusedBeforeItIsRead) {
   Xlsx book;
   book.AddSheet("One", book.Texts({"A"}) + std::string(size_t{16} << 20, ' '));
