@@ -7,6 +7,7 @@
 
 #include "app/admin/monitor.h"
 #include "base/error_reason.h"
+#include "base/json_reader.h"
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
@@ -38,6 +39,8 @@ namespace {
 constexpr int kThreads = 16, kThreadsIfShared = 96;
 constexpr char kKeyIfShared[] = "00000000000000000000000000000000";
 constexpr size_t kMaxFile = 512 << 20;
+constexpr size_t kMaxJson = 4 << 20;
+constexpr char kFileRoute[] = "/api/file/";
 constexpr size_t kMaxLogin = 8 << 10;
 constexpr size_t kMaxLanguage = 8;
 constexpr char kHello[] = "/hello/";
@@ -50,6 +53,13 @@ std::string RandomName(size_t bytes) {
   Bytes random(bytes, '\0');
   randombytes_buf(random.data(), random.size());
   return ToHex(random);
+}
+
+absl::StatusOr<Json> ReadRequest(ByteView body) {
+  std::expected<Json, JsonFault> asked = ReadJsonWithin<Json>(body, {.values = kMaxValuesOfRequest});
+  if (!asked) return absl::InvalidArgumentError("the request: " + asked.error().text);
+  if (!asked->is_object()) return absl::InvalidArgumentError("a JSON object is expected");
+  return *std::move(asked);
 }
 
 http::Response Say(int status, const Json& body) {
@@ -234,7 +244,8 @@ class LocalDesk final : public Desk {
                        .every_minute = [this] { EveryMinute(); },
                        .on_post = [this](const http::Post& post) { return AnswerAnything(post); },
                        .may_post = [this](std::string_view authorization) { return HasKey(authorization); },
-                       .max_body_bytes = kMaxFile,
+                       .max_body_bytes = kMaxJson,
+                       .uploads = {kFileRoute, kMaxFile},
                        .threads = is_shared ? kThreadsIfShared : kThreads,
                        .page_policy = kPagePolicy,
                        .allows_plain_text = is_published};
@@ -365,13 +376,13 @@ class LocalDesk final : public Desk {
     if (post.path == "/api/types") return Say(IssuedTypes(profile_, trust_file_));
     if (post.path == "/api/countries") return Say(200, CountryCodes());
     if (post.path == "/api/login") return Say(LogIn(post.body));
-    if (post.path == "/api/language") return Remember(ParseJson(post.body).value("language", ""));
+    if (post.path == "/api/language") return Remember(post.body);
     if (post.path == "/api/logout") {
       recent_.Forget(TokenOf(post));
       const absl::StatusOr<std::string> next = sessions_.LogOut(TokenOf(post));
       return next.ok() ? Say(200, {{"address", *next}}) : Refuse(next.status());
     }
-    if (post.path == "/api/provider") return Say(ToProvider(ParseJson(post.body)));
+    if (post.path == "/api/provider") return Say(ToProvider(post.body));
     bool is_confirmed = false;
     absl::StatusOr<app::Principal> user = UserOf(TokenOf(post), /*is_at_work=*/true, is_confirmed);
     if (!user.ok()) return Refuse(user.status());
@@ -382,9 +393,11 @@ class LocalDesk final : public Desk {
   http::Response AnswerUser(const http::Post& post, const app::Principal& user, bool is_confirmed,
                             const std::string& folder) {
     if (post.path == "/api/jobs") return Say(200, jobs_.List(user));
-    if (post.path.starts_with("/api/file/")) return Keep(folder, post.path.substr(10), post.body);
-    const Json asked = ParseJson(post.body);
-    if (!asked.is_object()) return Refuse(absl::InvalidArgumentError("a JSON object is expected"));
+    if (post.path.starts_with(kFileRoute))
+      return Keep(folder, post.path.substr(sizeof kFileRoute - 1), post.body);
+    const absl::StatusOr<Json> read = ReadRequest(post.body);
+    if (!read.ok()) return Refuse(read.status());
+    const Json& asked = *read;
     Request request{application_, user, run_, files_, folder, profile_file_, steward_file_, is_private_};
     if (!is_confirmed)
       request.confirm_login = [&] { return ConfirmedUserOf(TokenOf(post), /*is_at_work=*/true).status(); };
@@ -440,7 +453,8 @@ class LocalDesk final : public Desk {
   }
 
   // {"redirect_uri"}. The provider compares that with the addresses that it knows of this client.
-  absl::StatusOr<Json> ToProvider(const Json& asked) {
+  absl::StatusOr<Json> ToProvider(ByteView body) {
+    ASSIGN_OR_RETURN(const Json asked, ReadRequest(body));
     office::OpenIdAnswer answer{asked.value("redirect_uri", "")};
     ASSIGN_OR_RETURN(const std::string address, Reported(sessions_.BeginAtProvider(answer, NowMs())));
     return Json{{"address", address}, {"verifier", answer.verifier}};
@@ -450,7 +464,7 @@ class LocalDesk final : public Desk {
   absl::StatusOr<Json> LogIn(ByteView body) {
     if (!sessions_.AreNeeded()) return NoLogIns();
     if (body.size() > kMaxLogin) return absl::InvalidArgumentError("the name or the passphrase is too long");
-    const Json asked = ParseJson(body);
+    ASSIGN_OR_RETURN(const Json asked, ReadRequest(body));
     std::string passphrase = asked.value("passphrase", "");
     const WipeOnExit wipe(passphrase);
     const office::OpenIdAnswer answer{asked.value("redirect_uri", ""), asked.value("verifier", ""),
@@ -462,7 +476,8 @@ class LocalDesk final : public Desk {
   }
 
   // For the next desk with this profile.
-  http::Response Remember(const std::string& language) {
+  http::Response Remember(ByteView body) {
+    const std::string language = ReadRequest(body).value_or(Json::object()).value("language", "");
     if (office::FindLanguage(language) == nullptr)
       return Refuse(absl::InvalidArgumentError("no such language"));
     if (!stable_address_.empty()) return Say(200, {});  // each browser keeps its own

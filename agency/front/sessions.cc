@@ -4,11 +4,11 @@
 #include <sodium.h>
 
 #include <algorithm>
+#include <ctime>
 #include <utility>
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
-#include "client/files.h"
 #include "client/wallet/front_link.h"
 #include "front/refusal.h"
 
@@ -23,6 +23,13 @@ constexpr uint64_t kProblemIsKeptMs = 60'000;
 constexpr char kExpired[] = "it has expired after five minutes, or the front was restarted";
 constexpr char kWrongCodesEnd[] = "three wrong codes have ended this offer";
 
+// Setting the wall clock does not change it, and it runs on while the machine sleeps.
+uint64_t UptimeMs() {
+  timespec now{};
+  clock_gettime(CLOCK_BOOTTIME, &now);
+  return static_cast<uint64_t>(now.tv_sec * 1000 + now.tv_nsec / 1'000'000);
+}
+
 bool IsSecret(const std::string& secret, const std::string& given) {
   return secret.size() == given.size() && sodium_memcmp(secret.data(), given.data(), given.size()) == 0;
 }
@@ -31,7 +38,7 @@ bool IsSecret(const std::string& secret, const std::string& given) {
 
 void Sessions::Session::Note(const char* reason, std::string text, uint64_t after_ms) {
   problem = {reason, std::move(text)};
-  problem_from_ms = NowMs() + after_ms;
+  problem_from_ms = UptimeMs() + after_ms;
 }
 
 absl::Status Sessions::Session::Refuse(absl::Status refusal) {
@@ -41,7 +48,7 @@ absl::Status Sessions::Session::Refuse(absl::Status refusal) {
 }
 
 void Sessions::Sweep(uint64_t grace_ms) {
-  const uint64_t now_ms = NowMs();
+  const uint64_t now_ms = UptimeMs();
   for (auto one = all_.begin(); one != all_.end();) {
     const bool has_expired = one->second->until_ms + (one->second->HasProblem() ? grace_ms : 0) <= now_ms;
     if (has_expired) --counts_[one->second->owner];
@@ -72,7 +79,7 @@ absl::Status Sessions::Open(const std::string& id, Session session) {
         fmt::format("too many sessions are open: a token may begin {} in five minutes, and all together {}",
                     most_of_owner_, kMostSessions));
   }
-  session.until_ms = NowMs() + wallet::kSessionLastsMs;
+  session.until_ms = UptimeMs() + wallet::kSessionLastsMs;
   if (!all_.emplace(id, std::make_shared<Session>(std::move(session))).second)
     return Refused("invalid_request", "this id is in use");
   ++count;
@@ -89,7 +96,7 @@ absl::Status Sessions::OpenRequest(size_t owner, const std::string& id, std::str
 
 std::shared_ptr<Sessions::Session> Sessions::Find(const std::string& id) {
   const auto found = all_.find(id);
-  return found != all_.end() && NowMs() < found->second->until_ms ? found->second : nullptr;
+  return found != all_.end() && UptimeMs() < found->second->until_ms ? found->second : nullptr;
 }
 
 absl::Status Sessions::Expired(size_t owner, const std::string& id) {
@@ -120,7 +127,7 @@ absl::StatusOr<Sessions::News> Sessions::Poll(size_t owner, const std::string& i
   ASSIGN_OR_RETURN(const auto session, FindOwn(owner, id));
   if (session->state == Session::kHasKey) return News{"holder_key", session->data};
   if (session->state == Session::kAnswered) return News{"response", session->data};
-  return NowMs() < session->problem_from_ms ? News() : News{.problem = session->problem};
+  return UptimeMs() < session->problem_from_ms ? News() : News{.problem = session->problem};
 }
 
 void Sessions::NoteRefusal(const std::string& id, const absl::Status& refusal) {
@@ -168,7 +175,7 @@ absl::StatusOr<Sessions::AccessToken> Sessions::Redeem(const std::string& id, co
   session->Note("wallet_silent", "a wallet has sent the right digits, but has not asked for the credential",
                 kSilentAfterMs);
   session->secret = id + '.' + wallet::RandomId();
-  return AccessToken{session->secret, (session->until_ms - std::min(session->until_ms, NowMs())) / 1000};
+  return AccessToken{session->secret, (session->until_ms - std::min(session->until_ms, UptimeMs())) / 1000};
 }
 
 absl::StatusOr<std::shared_ptr<Sessions::Session>> Sessions::FindRedeemed(const std::string& access_token) {

@@ -80,9 +80,9 @@ class Sessions {
     size_t owner = 0;
     State state = kUsed;
     std::string type{};
-    std::string secret{};  // the six-digit transaction code, or the access token after Redeem
-    std::string data{};    // the message that the other side will fetch; may be personal data
-    uint64_t until_ms = 0;
+    std::string secret{};   // the six-digit transaction code, or the access token after Redeem
+    std::string data{};     // the message that the other side will fetch; may be personal data
+    uint64_t until_ms = 0;  // Both times count from the machine's start.
     int wrong_codes = 0;
     wallet::Problem problem{};     // the latest one; it counts only while AwaitsWallet
     uint64_t problem_from_ms = 0;  // Poll tells it from this time on.

@@ -29,6 +29,11 @@ absl::StatusOr<internal::Tls> ReadTls(const ServiceOptions& o) {
 
 class RunningService final : public Service {
  public:
+  // Otherwise it would go on taking calls while those over HTTP are finished.
+  ~RunningService() override {
+    if (grpc_) grpc_->StopTakingCalls();
+  }
+
   absl::Status Start(const ServiceOptions& o, app::Application& application) {
     RETURN_IF_ERROR(CheckServiceOptions(o));
     ASSIGN_OR_RETURN(const internal::Tls tls, ReadTls(o));

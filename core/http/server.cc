@@ -9,8 +9,10 @@
 #include <algorithm>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
+#include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/post.hpp>
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/ssl/context.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -154,13 +156,14 @@ class BeastServer final : public Server {
         refusal_(std::move(options.refusal)),
         client_authorities_(std::move(options.client_authorities)),
         max_body_bytes_(on_post_ || api_ ? options.max_body_bytes : 0),
+        uploads_(std::move(options.uploads)),
         page_policy_(std::move(options.page_policy)),
         every_minute_(std::move(options.every_minute)) {
     if (options.threads > 0) workers_.emplace(options.threads);
   }
 
   ~BeastServer() override {
-    context_.stop();
+    asio::post(context_, [this] { BeginToStop(); });
     if (thread_.joinable()) thread_.join();
     if (workers_) workers_->join();
   }
@@ -190,6 +193,7 @@ class BeastServer final : public Server {
     thread_ = std::thread([this] {
       pthread_setname_np(pthread_self(), "http");
       if (!api_) setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), kNiceness);
+      const auto until_stopped = asio::make_work_guard(context_);
       context_.run();
     });
     return absl::OkStatus();
@@ -199,8 +203,22 @@ class BeastServer final : public Server {
   std::string address() const override { return address_; }
 
  private:
+  void BeginToStop() {
+    is_stopping_ = true;
+    boost::system::error_code ignored;
+    acceptor_.close(ignored);
+    for (Open& open : open_) {
+      if (!open.is_call) open.Close();
+    }
+    StopIfAllAreAnswered();
+  }
+
+  void StopIfAllAreAnswered() {
+    if (is_stopping_ && std::ranges::none_of(open_, &Open::is_call)) context_.stop();
+  }
+
   asio::awaitable<void> Accept() {
-    while (true) {
+    while (!is_stopping_) {
       boost::system::error_code error;
       tcp::socket socket = co_await acceptor_.async_accept(asio::redirect_error(use_awaitable, error));
       if (error) {  // too many open files, say
@@ -222,6 +240,7 @@ class BeastServer final : public Server {
   }
 
   asio::awaitable<void> Talk(tcp::socket socket) {
+    if (is_stopping_) co_return;
     // The longest silent one makes room. It leaves the list in its own time, so the next one must find another at the front.
     if (open_.size() >= max_connections_) {
       const auto silent =
@@ -242,13 +261,15 @@ class BeastServer final : public Server {
     } catch (const boost::system::system_error&) {
       // The other end has gone, was too slow, or speaks something else.
     }
+    StopIfAllAreAnswered();
   }
 
   struct Open {
     beast::tcp_stream* connection = nullptr;
     asio::steady_timer rest;
     size_t answer_bytes = 0;
-    bool is_answered = false;                     // somebody who may post waits for an answer
+    bool is_answered = false;  // somebody who may post waits for an answer
+    bool is_call = false;      // its request may change something, so a stop waits for the answer
     std::chrono::nanoseconds work = kWorkAtOnce;  // since it rested; a new connection has no credit
 
     void Close() {
@@ -273,7 +294,7 @@ class BeastServer final : public Server {
       co_await stream.async_handshake(asio::ssl::stream_base::server, use_awaitable);
       client = ClientCertificateOf(stream.native_handle());
     }
-    internal::RequestReader reader(stream, max_body_bytes_);
+    internal::RequestReader reader(stream, max_body_bytes_, uploads_);
     for (bool goes_on = true; goes_on;) {
       std::optional<internal::Unread> unread = co_await reader.ReadHeader();
       std::optional<Response> refused;
@@ -286,9 +307,11 @@ class BeastServer final : public Server {
         co_await reader.EndWith(std::move(last));
         co_return;
       }
+      if (is_stopping_) co_return;  // The connection is closed, so nobody would learn the outcome.
       open_.splice(open_.end(), open_, place);
       const Asked request = std::move(reader.request());
       place->is_answered = api_ || (request.method() == wire::verb::post && may_post_);
+      place->is_call = api_ || request.method() == wire::verb::post;
       if (place->work >= kWorkAtOnce) {
         co_await Rest(place->rest);
         place->work = {};
@@ -298,6 +321,7 @@ class BeastServer final : public Server {
       Incoming incoming = IncomingOf(request, client, peer);
       incoming.has_gone = [&writer] { return writer.ClientHasGone(); };
       Wire response = ToWire(request, co_await AnswerOnItsThread(incoming), page_policy_);
+      if (is_stopping_) response.keep_alive(false);
       goes_on = response.keep_alive();
       const size_t bytes = response.body().size();
       if (!place->is_answered) {
@@ -308,7 +332,8 @@ class BeastServer final : public Server {
       place->work += WorkOfThisThread() - before;
       co_await writer.Write(std::move(response));
       place->answer_bytes = 0;
-      place->is_answered = false;
+      place->is_answered = place->is_call = false;
+      goes_on = goes_on && !is_stopping_;
     }
   }
 
@@ -378,11 +403,13 @@ class BeastServer final : public Server {
   const std::function<Response(int, const std::string&)> refusal_;
   const std::string client_authorities_;
   const size_t max_body_bytes_;
+  const Uploads uploads_;
   const size_t max_connections_ = MaxConnections();
   const std::string page_policy_;
   const std::function<void()> every_minute_;
   std::chrono::nanoseconds work_{0};  // of the thread, when it last rested
   Clock::time_point rests_until_{};
+  bool is_stopping_ = false;
   int port_ = 0;
   std::string address_;
   std::list<Open> open_;  // the one that has been silent longest first

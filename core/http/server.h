@@ -34,7 +34,7 @@ using Handler = std::function<Response(std::string_view path)>;
 struct Post {
   std::string_view path;
   std::string_view authorization;  // the header's value
-  ByteView body;                   // at most Options::max_body_bytes
+  ByteView body;                   // within the limits of the Options
 };
 using PostHandler = std::function<Response(const Post&)>;
 
@@ -59,6 +59,12 @@ struct Api {
   std::function<Response(const Incoming&)> answer;  // in place of the handlers
 };
 
+// The routes that take files, and so have a limit of their own in place of Options::max_body_bytes.
+struct Uploads {
+  std::string path_prefix;  // empty: there are none
+  size_t max_bytes = 0;
+};
+
 struct Options {
   std::string listen_address;  // host:port
   // Empty: the server listens on this machine only.
@@ -72,6 +78,7 @@ struct Options {
   // Likewise: whose body may have more than 16 KiB. Others get 413. Without it everybody's.
   std::function<bool(std::string_view authorization)> may_post_much = {};
   size_t max_body_bytes = 1 << 20;
+  Uploads uploads = {};
   // 0: the handlers are called on the server's own thread, one at a time, and get a twentieth of a processor. Otherwise so many
   // are called at the same time, and get all that they need.
   int threads = 0;
@@ -96,7 +103,8 @@ class Server {
  public:
   // InvalidArgument: CheckOptions, or a certificate that cannot be used. Unavailable: the address is in use.
   static absl::StatusOr<std::unique_ptr<Server>> Start(Options options, Handler handler);
-  virtual ~Server() = default;  // ends all connections
+  // Takes no more requests, answers the calls that it has read, and ends all connections. It does not finish sending a page.
+  virtual ~Server() = default;
   virtual int port() const = 0;
   // "127.0.0.1:8443": what it listens on, as a number. A name could lead a browser elsewhere.
   virtual std::string address() const = 0;

@@ -295,7 +295,7 @@ test('both counters in a browser', async () => {
 });
 
 test('a desk does not say that no wallet came, after one has taken the offer and left', async () => {
-  const front = await startFront(join(dirname(registrar), 'wallet.token'), [], clockAhead(0));
+  const front = await startFront(join(dirname(registrar), 'wallet.token'), [], { ...clockAhead(0), SYMBOLON_TEST_MACHINE_SLEEPS: '1' });
   const profile = join(dirname(registrar), 'other-front.toml');
   writeFileSync(profile, readFileSync(registrar, 'utf8').replace(fronts[THA].url, front.url));
   const desk = await open((await startDesk(profile)).address);

@@ -105,6 +105,29 @@ TEST_F(HttpServerTest, HasFewOpenFilesHoweverManyAsk) {
   EXPECT_LT(open_files() - before - 601, 550);
 }
 
+TEST_F(HttpServerTest, OnlyUploadsMayBeLongerThanOtherBodies) {
+  Start({.listen_address = "127.0.0.1:0",
+         .on_post = [](const Post&) { return Response(); },
+         .max_body_bytes = 10,
+         .uploads = {"/file/", 100}});
+  const auto status_of = [&](const char* path, size_t bytes, bool is_chunked) {
+    wire::request<wire::string_body> request(wire::verb::post, path, 11, std::string(bytes, 'b'));
+    is_chunked ? request.chunked(true) : request.prepare_payload();
+    tcp::socket socket = Connect();
+    wire::write(socket, request);
+    boost::beast::flat_buffer buffer;
+    wire::response<wire::string_body> response;
+    wire::read(socket, buffer, response);
+    return response.result_int();
+  };
+  for (const bool is_chunked : {false, true}) {
+    EXPECT_EQ(status_of("/other", 10, is_chunked), 200u);
+    EXPECT_EQ(status_of("/other", 11, is_chunked), 413u);
+    EXPECT_EQ(status_of("/file/a", 100, is_chunked), 200u);
+    EXPECT_EQ(status_of("/file/a", 101, is_chunked), 413u);
+  }
+}
+
 TEST_F(HttpServerTest, TakesWhatProgramsSendIfItIsNotTooLong) {
   Start({.listen_address = "127.0.0.1:0", .on_post = [](const Post& post) -> Response {
            return {.body = Bytes(post.path) + " " + Bytes(post.authorization) + " " + Bytes(post.body)};

@@ -58,7 +58,8 @@ class NodeApi(unittest.TestCase):
             table.update({f'{service}/{call}': roles for call in re.findall(r'`(\w+)`', calls)})
         agency = self.net.path / 'THA-DOPA'
         listed = self.call(agency / 'verifier', '', '--list-methods').stdout
-        offered = {method.removeprefix('symbolon.v1.') for method in listed.split()}
+        self.assertIn('grpc.health.v1.Health/Check', listed.split())
+        offered = {method.removeprefix('symbolon.v1.') for method in listed.split() if method.startswith('symbolon.')}
         self.assertEqual(set(table), offered)
         # A refusal names all roles that are let in.
         for call, roles in table.items():

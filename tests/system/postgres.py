@@ -22,7 +22,7 @@ def script(*arguments):
 class Postgres:
     def __init__(self, test, primary=None):
         """With `primary`, a synchronous standby of it."""
-        self.folder = script('standby', primary.folder) if primary else script('start', 'fsync=off')
+        self.folder = script('standby', primary.folder) if primary else script('start')
         test.addCleanup(script, 'stop', self.folder)
 
     def database(self, name='vault'):

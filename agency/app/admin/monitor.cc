@@ -16,7 +16,7 @@ namespace {
 
 // An office with a vault file has no load balancer to tell, and may pay for its link to the nodes.
 constexpr std::chrono::seconds kPauseWithDatabase{2}, kPauseWithFile{30};
-constexpr std::chrono::seconds kLongestCheck{20};
+constexpr std::chrono::seconds kLongestCheck{20}, kLongestTurn{10};
 constexpr char kNotCheckedYet[] = "starting", kCheckOverdue[] = "check_overdue";
 
 // Returns the reason of the first urgent fault, or an empty text.
@@ -90,8 +90,13 @@ Monitor::Faults Monitor::FaultsOfChanges() const {
     faults["provider_unavailable"] = {false, std::string(outage.message()) + ".",
                                       "Check the provider and the client secret, and then log in once"};
   if (!has_office_) return faults;
+  const office::WriteQueue* const queue = application_.connections().queue();
   const absl::MutexLock lock(&mutex_);
   faults.insert(latest_.begin(), latest_.end());
+  if (queue != nullptr && queue->BusyFor() > kLongestTurn)
+    faults.insert({"turn_held",
+                   {true, "Acts wait, because an earlier one, or another program, keeps the office's turn.",
+                    "Run: symbolon doctor"}});
   if (std::chrono::steady_clock::now() > checked_ + pause_ + kLongestCheck)
     faults[kCheckOverdue] = {true, "The database, a node or the hardware token keeps the checks waiting.",
                              "Run: symbolon doctor"};

@@ -51,6 +51,14 @@ absl::Status AddSearchKeys(Connections& connections, const CallOptions& call,
       .status();
 }
 
+// A vault that is locked or missing has no open connection here, so the last program that closes it deletes its log.
+absl::Status PurgeErased(Connections& connections, const CallOptions& call) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, connections.Profile());
+  const auto vault =
+      connections.LeaseVault(profile, nullptr, /*create=*/false, call.vault_key.get(), /*from_reserve=*/true);
+  return vault.ok() ? (*vault)->backups().PurgeErased() : absl::OkStatus();
+}
+
 // Health checks report a vault that is behind or away, so this is silent about those.
 absl::Status WatchVault(Connections& connections, const CallOptions& call) {
   ASSIGN_OR_RETURN(const ClientProfile profile, connections.Profile());
@@ -189,6 +197,11 @@ absl::StatusOr<std::list<PeriodicTask>> StartPeriodicTasks(Application& applicat
     tasks.emplace_back(
         "the watch over the vault", absl::Seconds(2), absl::Seconds(10),
         [&connections, call](const absl::Notification&) { return WatchVault(connections, call); }, call.warn);
+  if (profile.vault_url.empty())
+    tasks.emplace_back(
+        "the purge of erased data", absl::Minutes(1), absl::Minutes(1),
+        [&connections, call](const absl::Notification&) { return PurgeErased(connections, call); },
+        call.warn);
   tasks.emplace_back(
       "the sending of waiting changes", absl::Seconds(2), absl::Seconds(2),
       [sender = OutboxSender(connections, call)](const absl::Notification&) mutable { return sender.Run(); },

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 
 #include "app/admin/signing_key.h"
 #include "app/core/context.h"
@@ -39,6 +40,8 @@ constexpr KnownFault kKnownFaults[] = {
      false},
     {"two_primaries", "database", "Stop the old primary, and let it rejoin as a standby", false},
     {"transaction_pooler", "database", "Connect directly, or set the pooler to session mode"},
+    {"not_durable", "database", "Set both to on in postgresql.conf, and reload the server", false},
+    {office::kDiskFull, "database", "Free some space there"},
     {"turn_held", "database", "Wait for that program, or end it"},
     {"vault_behind", "database", "Recover it: docs/operating/vault-recovery.md"},
     {"rekeying", "database",
@@ -68,6 +71,15 @@ void CheckOutbox(office::Vault& vault, CheckReadiness::Reply& reply) {
                                   TimeText(oldest->since_ms), oldest->id),
                       "A running desk, service or connector sends it as soon as a node answers. Or run: "
                       "symbolon records waiting --send");
+}
+
+absl::Status CheckVaultHasSpace(const ClientProfile& profile) {
+  constexpr uintmax_t kBytesOfCommit = 256 << 10;
+  std::error_code unknown;  // The space then counts as unlimited.
+  if (std::filesystem::space(profile.vault_file, unknown).available >= kBytesOfCommit)
+    return absl::OkStatus();
+  return WithReason(absl::ResourceExhaustedError("The disk of " + profile.vault_file + " is full"),
+                    office::kDiskFull);
 }
 
 absl::Status CheckVaultOpens(Context& context, CheckReadiness::Reply& reply) {
@@ -120,7 +132,9 @@ absl::StatusOr<CheckReadiness::Reply> CheckReadiness::Run(Context& context) cons
     passes(WithReason(files::LastTokenError(), files::kTokenFailed));
   }
   passes(CheckSigningKey(context));
-  if (!profile.vault_url.empty()) {
+  if (profile.vault_url.empty()) {
+    passes(CheckVaultHasSpace(profile));
+  } else {
     for (const absl::Status& fault : office::DiagnosePostgres(profile.vault_url)) {
       if (!profile.has_single_database || ReasonOf(fault) != "no_synchronous_standby") passes(fault);
     }

@@ -56,6 +56,13 @@ void WarnAboutFiles(const ClientProfile& profile) {
   }
 }
 
+void ExitAfter(std::chrono::seconds time) {
+  std::thread([time] {
+    std::this_thread::sleep_for(time);
+    std::_Exit(kOk);
+  }).detach();
+}
+
 absl::StatusOr<ExitCode> RunService(const Console& console, const ServiceArguments& o) {
   if (o.openapi) {
     std::cout << serve::OpenApiText(o.service.version);
@@ -77,7 +84,7 @@ absl::StatusOr<ExitCode> RunService(const Console& console, const ServiceArgumen
   const sigset_t ends = BlockStopSignals();
   ASSIGN_OR_RETURN(const auto tasks, StartPeriodicTasks(console, application, o.office.passphrase_file,
                                                         o.backups, /*exchanges_notices=*/true));
-  ASSIGN_OR_RETURN(const auto service, serve::Service::Start(options, application));
+  ASSIGN_OR_RETURN(auto service, serve::Service::Start(options, application));
   const std::string grpc = service->grpc_address(), address = service->http_address();
   const std::string url =
       address.empty() ? "" : (options.certificate_file.empty() ? "http://" : "https://") + address;
@@ -85,11 +92,11 @@ absl::StatusOr<ExitCode> RunService(const Console& console, const ServiceArgumen
   if (!grpc.empty()) console.Good("gRPC at " + grpc);
   console.Object({{"ok", true}, {"http", url}, {"grpc", grpc}});
   ServeUntil(ends);
-  // A call may wait for a node or for the batch key. Ending it loses nothing, and its caller repeats it.
-  std::thread([] {
-    std::this_thread::sleep_for(std::chrono::seconds(5));
-    std::_Exit(kOk);
-  }).detach();
+  // Each call ends by its own time limits. This only keeps a caller that reads slowly from outlasting systemd's 90 seconds.
+  ExitAfter(std::chrono::seconds(80));
+  service.reset();
+  // A periodic task may wait for a node or for the batch key. Ending it loses nothing.
+  ExitAfter(std::chrono::seconds(5));
   return kOk;
 }
 

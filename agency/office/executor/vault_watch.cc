@@ -5,6 +5,7 @@
 #include "base/error_reason.h"
 #include "client/files.h"
 #include "client/nodes/connect.h"
+#include "client/nodes/patience.h"
 #include "client/nodes/receipt_check.h"
 #include "client/profile/ownership.h"
 #include "ledger/entries/entry_header.h"
@@ -92,7 +93,10 @@ bool VaultWatch::IsLedgerAhead(const ClientProfile& profile, Vault& vault, uint6
 }
 
 absl::Status VaultWatch::Rejoin(const ClientProfile& profile, Vault& vault) {
-  const std::unique_lock lock(rejoining_, std::chrono::system_clock::now() + std::chrono::seconds(5));
+  constexpr int kWaitForOtherCallerMs = 5000;
+  std::unique_lock lock(rejoining_, std::defer_lock);
+  for (Patience patience(kWaitForOtherCallerMs); !lock.try_lock() && patience.Wait();) {
+  }
   if (!lock)
     return WithReason(absl::UnavailableError("this server repeats what the vault had lost: try again"),
                       "vault_behind");

@@ -42,7 +42,7 @@ class VaultWatch {
 
   const std::function<void()> on_recovery_;
   std::atomic<uint64_t> recovery_ = UINT64_MAX;  // FallbackState::recovery at the last successful check
-  std::timed_mutex rejoining_;
+  std::mutex rejoining_;
   std::mutex comparing_;  // guards the members below
   std::optional<std::chrono::steady_clock::time_point> compared_;
   std::unique_ptr<api::Client> client_;

@@ -1,5 +1,6 @@
 #include "office/executor/write_queue.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/status_macros.h"
@@ -71,7 +72,13 @@ absl::Status WriteQueue::RunJobs() {
   return absl::OkStatus();
 }
 
+std::chrono::steady_clock::duration WriteQueue::BusyFor() const {
+  const auto now = std::chrono::steady_clock::now();
+  return now - std::min(now, busy_since_.load());
+}
+
 void WriteQueue::Serve(const Gatherer<Job>::Take& take) {
+  busy_since_ = std::chrono::steady_clock::now();
   absl::Status served = CatchingExceptions([this] { return Lock(); });
   jobs_ = take();
   if (served.ok()) served = CatchingExceptions([this] { return RunJobs(); });
@@ -82,6 +89,7 @@ void WriteQueue::Serve(const Gatherer<Job>::Take& take) {
     // The connections or the profile may be stale.
     if (!served.ok() || IsAway(job->status) || absl::IsPermissionDenied(job->status)) registrar_.reset();
   }
+  busy_since_ = std::chrono::steady_clock::time_point::max();
 }
 
 absl::Status WriteQueue::Await(Job job) {

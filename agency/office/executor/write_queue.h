@@ -43,6 +43,8 @@ class WriteQueue {
   // All other callers wait meanwhile, so `work` should be short, and must not use the queue. `work` and `warn` may run
   // on another caller's thread.
   absl::Status WithTurn(const Author& author, const TurnWork& work, const Note& warn = NoNote);
+  // Returns for how long the present batch of callers has waited for the turn, or kept it. It is zero without callers.
+  std::chrono::steady_clock::duration BusyFor() const;
   // Makes later calls use a newly opened vault.
   void Reopen() { is_stale_ = true; }
 
@@ -65,8 +67,10 @@ class WriteQueue {
   const OpenVault open_vault_;
   const RegistrarOptions options_;
   const Dial dial_;
-  // Only the thread that runs Serve uses the members from `vault_` to `jobs_`.
   std::atomic<bool> is_stale_ = false;
+  std::atomic<std::chrono::steady_clock::time_point> busy_since_{
+      std::chrono::steady_clock::time_point::max()};
+  // Only the thread that runs Serve uses the members from `vault_` to `jobs_`.
   std::unique_ptr<Vault> vault_;
   std::optional<ReadScope> reads_;  // set from taking the signing lock until the mutations finish
   std::unique_ptr<Registrar> registrar_;

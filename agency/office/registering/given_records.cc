@@ -278,12 +278,17 @@ absl::StatusOr<CheckedRecord> CheckGiven(Vault* vault, const GivenRecord& given)
   return checked;
 }
 
+PublishMutation::PublishMutation(const std::vector<GivenRecord>& records, uint64_t keep_years,
+                                 std::optional<KeyedCall> call)
+    : records_(records), keep_years_(keep_years), call_(std::move(call)) {
+  for (const GivenRecord& given : records)
+    rows_.push_back(ReadGiven(given, outcomes_of_reading_.emplace_back()));
+}
+
 absl::Status PublishMutation::ExpectPrepare(Vault& vault) const {
   for (size_t i = 0; call_ && i < records_.size(); ++i) KeyedActs(vault).Expect(*call_, i);
   Admitter admitter(vault);
-  for (const GivenRecord& given : records_) {
-    RecordOutcome outcome;
-    const ImportedRow row = ReadGiven(given, outcome);
+  for (const ImportedRow& row : rows_) {
     if (row.record && row.ok()) RETURN_IF_ERROR(admitter.Expect(*row.record, row.key));
   }
   return absl::OkStatus();
@@ -298,7 +303,7 @@ void PublishMutation::ExpectFinish(Vault& vault) const {
 
 absl::StatusOr<Decided> PublishMutation::Prepare(Registrar& registrar, Vault& vault) {
   const ledger::Agency* const agency = registrar.trust().registry().FindAgency(registrar.profile().agency);
-  outcomes_.assign(records_.size(), {});
+  outcomes_ = outcomes_of_reading_;
   new_.clear();
   held_.clear();
   Admitter admitter(vault);
@@ -312,7 +317,7 @@ absl::StatusOr<Decided> PublishMutation::Prepare(Registrar& registrar, Vault& va
       outcomes_[i] = *std::move(stored);
       continue;
     }
-    ImportedRow row = ReadGiven(records_[i], outcomes_[i]);
+    ImportedRow row = rows_[i];
     if (!row.record || !row.ok()) continue;
     identity::Record& record = *row.record;
     if (agency != nullptr && !agency->MayIssue(record.type->type)) {
@@ -366,7 +371,11 @@ absl::Status PublishMutation::Finish(Vault& vault, absl::Status applied) {
     if (applied.ok()) applied = NoteAttested(vault, held, outcomes_[place]);
   }
   for (size_t i = 0; i < outcomes_.size(); ++i) {
-    if (!outcomes_[i].is_new) RETURN_IF_ERROR(ProtectGiven(vault, records_[i]));
+    if (outcomes_[i].is_new) continue;
+    // A record with an unknown attribute was not read, but its other attributes may show that somebody has fled.
+    const identity::Record* const read = rows_[i].AsRead();
+    RETURN_IF_ERROR(read != nullptr ? ProtectedPeople(vault).Add({{read}})
+                                    : ProtectGiven(vault, records_[i]));
   }
   for (const Case& held : held_) RETURN_IF_ERROR(OpenCaseOfGiven(vault, held, keep_years_));
   // Also one that was published before.

@@ -14,6 +14,7 @@
 #include "office/model/act.h"
 #include "office/model/case.h"
 #include "office/model/given_record.h"
+#include "tables/importer.h"
 
 namespace symbolon::office {
 
@@ -46,9 +47,9 @@ absl::Status KeepForClerk(Vault& vault, const GivenRecord& given, uint64_t keep_
 // outlive this object.
 class PublishMutation final : public Mutation {
  public:
+  // Reads and checks the records, so that nobody waits for that during the office's turn.
   PublishMutation(const std::vector<GivenRecord>& records, uint64_t keep_years,
-                  std::optional<KeyedCall> call = {})
-      : records_(records), keep_years_(keep_years), call_(std::move(call)) {}
+                  std::optional<KeyedCall> call = {});
 
   bool attests() const override { return true; }
   absl::StatusOr<Decided> Prepare(Registrar& registrar, Vault& vault) override;
@@ -61,6 +62,8 @@ class PublishMutation final : public Mutation {
   const std::vector<GivenRecord>& records_;
   const uint64_t keep_years_;
   const std::optional<KeyedCall> call_;
+  std::vector<ImportedRow> rows_;  // `records_` as they were read
+  std::vector<RecordOutcome> outcomes_of_reading_;
   std::vector<RecordOutcome> outcomes_;
   std::vector<std::pair<size_t, HeldRecord>> new_;  // each with its index in `records_`
   // The questions for a clerk about the records that must wait for a decision.

@@ -44,7 +44,15 @@ void RecordReporter::Serve(const Gatherer<Job>::Take& take) {
   const absl::Status printed = CatchingExceptions([&] { return Print(to_print); });
   for (Job* const job : to_print) {
     job->status.Update(printed);
-    if (job->status.ok()) job->status = CatchingExceptions([&] { return Draw(*job); });
+    if (!job->status.ok()) continue;
+    const auto draw = [job] { return CatchingExceptions([job] { return Draw(*job); }); };
+    if (job->options->form == "code") {
+      job->status = draw();
+      continue;
+    }
+    if (!drawing_threads_) drawing_threads_.emplace();
+    drawing_threads_->Add(draw);
+    job->status = drawing_threads_->Take();
   }
 }
 

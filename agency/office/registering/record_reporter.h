@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "base/gatherer.h"
+#include "base/in_order.h"
 #include "client/nodes/statements.h"
 #include "office/certificate/printer.h"
 #include "office/executor/write_queue.h"
@@ -65,6 +66,8 @@ class RecordReporter {
   std::unique_ptr<Vault> vault_;
   std::optional<StatementSource> voters_;
   std::chrono::steady_clock::time_point connected_;
+  // Pango keeps megabytes of fonts for each thread that has drawn, so the callers' many threads leave that to these few.
+  std::optional<InOrder<absl::Status>> drawing_threads_;
   Gatherer<Job> gatherer_;
 };
 

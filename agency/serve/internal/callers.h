@@ -40,8 +40,8 @@ struct Caller {
   absl::Status vault_error{};
   // Tells whether the caller has cancelled the call, or closed its connection. Only the call's thread may ask.
   std::function<bool()> has_gone = [] { return false; };
-  // Fails once the token has been removed. It is set only for calls over gRPC, whose streams may last for days.
-  std::function<absl::Status()> check_token = absl::OkStatus;
+  // Fails once the token is removed, or the service is stopping. A stream calls it for each request.
+  std::function<absl::Status()> check_still_admitted = absl::OkStatus;
 };
 
 // Thread-safe.

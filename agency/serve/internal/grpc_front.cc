@@ -6,6 +6,7 @@
 #include <grpcpp/ext/health_check_service_server_builder_option.h>
 #include <grpcpp/resource_quota.h>
 
+#include <atomic>
 #include <chrono>
 #include <cstddef>
 #include <set>
@@ -44,6 +45,10 @@ void SetGrpcLimits(grpc::ServerBuilder& builder, size_t max_request_bytes) {
   builder.SetOption(std::make_unique<grpc::HealthCheckServiceServerBuilderOption>(nullptr));
 }
 
+absl::Status ServiceIsStopping() {
+  return absl::UnavailableError("the service is stopping: try again");
+}
+
 // Each call has a thread, because the library's calls block.
 class ThreadedFront final : public GrpcFront {
  public:
@@ -51,7 +56,10 @@ class ThreadedFront final : public GrpcFront {
 
   ~ThreadedFront() override {
     if (!server_) return;
+    StopTakingCalls();
     listener_->Stop();
+    // Shutdown would cancel the calls at its deadline.
+    { const absl::MutexLock lock(&mutex_, absl::Condition(this, &ThreadedFront::HasOnlyRefusedCalls)); }
     server_->Shutdown(std::chrono::system_clock::now() + std::chrono::seconds(2));
     acceptor_.join();
     arrivals_->Shutdown();
@@ -77,6 +85,7 @@ class ThreadedFront final : public GrpcFront {
     return absl::OkStatus();
   }
 
+  void StopTakingCalls() override { is_stopping_ = true; }
   std::string address() const override { return address_; }
 
  private:
@@ -86,7 +95,8 @@ class ThreadedFront final : public GrpcFront {
     for (auto call = std::make_unique<GrpcCall>(); call->Accept(service_, *arrivals_);
          call = std::make_unique<GrpcCall>()) {
       absl::StatusOr<Caller> caller =
-          callers_.Admit(call->Header("authorization"), call->ClientCertificate());
+          is_stopping_ ? ServiceIsStopping()
+                       : callers_.Admit(call->Header("authorization"), call->ClientCertificate());
       if (caller.ok() && !Enter(caller->id)) {
         caller = absl::ResourceExhaustedError(
             fmt::format("too many calls are open: a caller may have {}, and all {}", kMaxGrpcCallsOfCaller,
@@ -97,7 +107,8 @@ class ThreadedFront final : public GrpcFront {
       std::thread([this, caller, own = std::move(call)]() mutable {
         if (caller.ok()) {
           caller->has_gone = [&own] { return own->HasGone(); };
-          caller->check_token = [&] {
+          caller->check_still_admitted = [&] {
+            if (is_stopping_) return ServiceIsStopping();
             return callers_.Identify(own->Header("authorization"), own->ClientCertificate()).status();
           };
         }
@@ -116,6 +127,9 @@ class ThreadedFront final : public GrpcFront {
     return true;
   }
 
+  bool HasOnlyRefusedCalls() const ABSL_SHARED_LOCKS_REQUIRED(mutex_) {
+    return open_.size() == open_.count(kRefused);
+  }
   bool IsIdle() const ABSL_SHARED_LOCKS_REQUIRED(mutex_) { return open_.empty(); }
 
   void Leave(const Digest& caller) {
@@ -132,6 +146,7 @@ class ThreadedFront final : public GrpcFront {
   api::internal::PortCredentials credentials_;  // must outlive the server
   std::unique_ptr<grpc::Server> server_;
   std::thread acceptor_;
+  std::atomic<bool> is_stopping_ = false;
   absl::Mutex mutex_;
   std::multiset<Digest> open_ ABSL_GUARDED_BY(mutex_);  // the caller of each call
 };

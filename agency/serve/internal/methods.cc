@@ -14,6 +14,7 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "files/token.h"
+#include "office/vault/database/database.h"
 #include "serve/internal/call.h"
 #include "serve/internal/limits.h"
 #include "serve/internal/messages.h"
@@ -35,6 +36,12 @@ absl::Status TakeKey(std::string_view key, Message& request) {
 // The caller has done nothing wrong, and may try again.
 absl::Status TokenIsAway(const absl::Status& failure) {
   return WithReason(absl::UnavailableError(failure.message()), files::kTokenFailed);
+}
+
+// No caller can help that by slowing down, or needs the vault's path.
+absl::Status DiskIsFull() {
+  return WithReason(absl::UnavailableError("the vault's disk is full: tell the office's administrator"),
+                    office::kDiskFull);
 }
 
 prometheus::Gauge& NewGauge(prometheus::Registry& registry, const char* name, const char* help) {
@@ -242,6 +249,7 @@ absl::Status Methods::Answer(const Method& method, const Caller& caller, Message
   absl::Status status = TakeKey(key, request);
   if (status.ok()) status = Run(method, caller, request, reply);
   if (ReasonOf(status) == files::kTokenFailed) status = TokenIsAway(status);
+  if (ReasonOf(status) == office::kDiskFull) status = DiskIsFull();
   calls_.Add({{"method", method.name}, {"code", absl::StatusCodeToString(status.code())}}).Increment();
   seconds_
       .Add({{"method", method.name}},

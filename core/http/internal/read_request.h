@@ -15,6 +15,8 @@
 #include <optional>
 #include <string>
 
+#include "http/server.h"
+
 namespace symbolon::http::internal {
 
 // The timeout for reading a header, for each pause in a body, and for writing a small response.
@@ -34,8 +36,9 @@ class RequestReader {
  public:
   using Body = boost::beast::http::string_body;
 
-  RequestReader(Stream& stream, size_t max_body_bytes)
-      : stream_(stream), max_body_bytes_(max_body_bytes), timer_(stream.get_executor()) {}
+  // `uploads` must outlive the reader.
+  RequestReader(Stream& stream, size_t max_body_bytes, const Uploads& uploads)
+      : stream_(stream), usual_limit_(max_body_bytes), uploads_(uploads), timer_(stream.get_executor()) {}
 
   // Returns the request, as far as it was read.
   boost::beast::http::request<Body>& request() { return parser_->get(); }
@@ -44,9 +47,13 @@ class RequestReader {
   boost::asio::awaitable<std::optional<Unread>> ReadHeader() {
     parser_.emplace();
     parser_->header_limit(kMaxHeaderBytes);
-    parser_->body_limit(max_body_bytes_);
+    SetLimit(std::max(usual_limit_, uploads_.max_bytes));
     CancelAt(Clock::now() + kPatience);
     co_await boost::beast::http::async_read_header(stream_, buffer_, *parser_, KeepError());
+    if (uploads_.path_prefix.empty() || !request().target().starts_with(uploads_.path_prefix))
+      SetLimit(usual_limit_);
+    if (!error_ && parser_->content_length().value_or(0) > max_body_bytes_)
+      error_ = boost::beast::http::error::body_limit;
     co_return WhyUnread();
   }
 
@@ -86,6 +93,11 @@ class RequestReader {
   boost::beast::tcp_stream& Connection() { return boost::beast::get_lowest_layer(stream_); }
   auto KeepError() { return boost::asio::redirect_error(boost::asio::use_awaitable, error_); }
 
+  void SetLimit(size_t bytes) {
+    max_body_bytes_ = bytes;
+    parser_->body_limit(bytes);
+  }
+
   // Cancels the read at `time`. The stream's built-in timeout would close the socket before an error response is sent.
   void CancelAt(Clock::time_point time) {
     Connection().expires_never();
@@ -118,7 +130,9 @@ class RequestReader {
   }
 
   Stream& stream_;
-  const size_t max_body_bytes_;
+  const size_t usual_limit_;
+  const Uploads& uploads_;
+  size_t max_body_bytes_ = 0;  // of the present request
   boost::beast::flat_buffer buffer_;
   std::optional<boost::beast::http::request_parser<Body>> parser_;
   boost::system::error_code error_;

@@ -1,7 +1,8 @@
 /* Loaded into a process by LD_PRELOAD, gives it a wall clock of its own, which others can make jump while it runs.
  *
  * The file named by SYMBOLON_TEST_WALL_CLOCK holds the offset in nanoseconds: eight bytes, in this machine's order, which
- * whoever owns the clock overwrites. Monotonic clocks stay as they are.
+ * whoever owns the clock overwrites. Monotonic clocks stay as they are. With SYMBOLON_TEST_MACHINE_SLEEPS, the time since
+ * booting jumps too, as if the machine had been suspended.
  *
  * Waiting until a time of the wall clock goes by the same clock, also when it jumps during the wait: the kernel treats a
  * true jump so, and gRPC waits like that (absl::CondVar on a futex). libfaketime does not see those waits, so that they end
@@ -29,6 +30,7 @@
 
 static volatile const int64_t zero = 0;
 static volatile const int64_t *offset = &zero;
+static int sleeps;
 static int (*next_clock_gettime)(clockid_t, struct timespec *);
 static int (*next_cond_timedwait)(pthread_cond_t *, pthread_mutex_t *, const struct timespec *);
 static long (*next_syscall)(long, ...);
@@ -37,6 +39,7 @@ __attribute__((constructor)) static void set_up(void) {
   next_clock_gettime = dlsym(RTLD_NEXT, "clock_gettime");
   next_cond_timedwait = dlvsym(RTLD_NEXT, "pthread_cond_timedwait", "GLIBC_2.3.2");
   next_syscall = dlsym(RTLD_NEXT, "syscall");
+  sleeps = getenv("SYMBOLON_TEST_MACHINE_SLEEPS") != NULL;
   const char *path = getenv("SYMBOLON_TEST_WALL_CLOCK");
   const int fd = path == NULL ? -1 : open(path, O_RDONLY | O_CLOEXEC);
   if (fd < 0) return;
@@ -63,7 +66,8 @@ static int64_t true_now(void) {
 
 int clock_gettime(clockid_t clock, struct timespec *t) {
   const int result = true_clock(clock, t);
-  if (result == 0 && (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE)) *t = from_ns(to_ns(t) + *offset);
+  const int is_moved = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || (clock == CLOCK_BOOTTIME && sleeps);
+  if (result == 0 && is_moved) *t = from_ns(to_ns(t) + *offset);
   return result;
 }
 

@@ -181,6 +181,7 @@ class Database {
   absl::Status CheckKey();
 
   // Overwrites the copies of deleted rows in the database's own log. Within a transaction, that happens after its commit.
+  // A long read prevents it. So a backup repeats it at its end, and a server every minute. The last connection deletes the log.
   absl::Status PurgeDeleted();
 
   // Prefetches a query that will follow within the present ReadScope or transaction: a server gets it with the next
@@ -218,6 +219,9 @@ class Database {
   uint64_t write_id_ = 0;
   bool is_purge_due_ = false;
 };
+
+// The reason of a write that has failed because the database's disk is full.
+inline constexpr char kDiskFull[] = "disk_full";
 
 // Reads and writes the table `settings`. A value is bytes or a number.
 class Settings {

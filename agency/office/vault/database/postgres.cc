@@ -313,7 +313,10 @@ class Postgres final : public Database {
     for (int attempt = 1;; ++attempt) {
       if (begins) queue_.push_back({"BEGIN"});
       // An administrator may have set a limit for the user or the database.
-      if (!has_deadlines_) queue_.push_back({"SELECT set_config('statement_timeout', '0', true)"});
+      if (!has_deadlines_)
+        queue_.push_back(
+            {"SELECT set_config(name, '0', true) FROM pg_settings WHERE name IN ('statement_timeout', "
+             "'transaction_timeout')"});
       queue_.insert(queue_.end(), {{"SELECT set_config('lock_timeout', '5s', true)"}, {take}});
       absl::StatusOr<Result> taken = Send();
       if (taken.ok() || is_in_transaction_) return taken;

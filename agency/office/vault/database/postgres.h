@@ -19,7 +19,7 @@ namespace symbolon::office {
 absl::StatusOr<std::unique_ptr<Database>> OpenPostgres(const std::string& url);
 
 // Returns the database's current faults within seconds, each with cause and remedy. The error reasons are
-// `database_away`, `standby_away`, `transaction_pooler`, `turn_held` (the signing lock is held), `two_primaries` and
+// `database_away`, `standby_away`, `transaction_pooler`, `turn_held` (the signing lock is held), `two_primaries`, `not_durable` and
 // `no_synchronous_standby`. The last two do not by themselves block any operation. If a newer primary is found, all
 // connections of this process move to it.
 std::vector<absl::Status> DiagnosePostgres(const std::string& url);

@@ -56,6 +56,17 @@ absl::Status DiagnoseStandby(PostgresCluster& cluster, PostgresLink& link,
   return absl::OkStatus();
 }
 
+absl::Status DiagnoseDurability(PostgresLink& link, std::vector<absl::Status>& faults) {
+  ASSIGN_OR_RETURN(const auto settings,
+                   link.Row("SELECT current_setting('fsync'), current_setting('full_page_writes')"));
+  if (settings[0] == "on" && settings[1] == "on") return absl::OkStatus();
+  faults.push_back(DatabaseFault(
+      "not_durable",
+      fmt::format("a power cut can corrupt the database, because it has fsync = {} and full_page_writes = {}",
+                  settings[0], settings[1])));
+  return absl::OkStatus();
+}
+
 absl::Status DiagnoseCluster(const std::string& url, std::vector<absl::Status>& faults) {
   ASSIGN_OR_RETURN(PostgresCluster* const cluster, PostgresCluster::Of(url));
   const PostgresCluster::Survey survey = cluster->Look();
@@ -64,6 +75,7 @@ absl::Status DiagnoseCluster(const std::string& url, std::vector<absl::Status>& 
   RETURN_IF_ERROR(survey.primary.status());
   ASSIGN_OR_RETURN(auto link, cluster->Link());
   RETURN_IF_ERROR(DiagnoseTurn(*link, faults));
+  RETURN_IF_ERROR(DiagnoseDurability(*link, faults));
   RETURN_IF_ERROR(DiagnoseStandby(*cluster, *link, faults));
   cluster->Keep(std::move(link));
   return absl::OkStatus();

@@ -17,6 +17,7 @@
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "office/vault/database/database.h"
 
 namespace symbolon::office {
 namespace {
@@ -234,14 +235,17 @@ absl::Status PostgresLink::ErrorOf(const PGresult* result) {
   if (code == nullptr) return Break(SYMBOLON_PQ(errorMessage)(connection_));
   const std::string_view state = code;
   const std::string message = SYMBOLON_PQ(resultErrorField)(result, PG_DIAG_MESSAGE_PRIMARY);
-  if (state.starts_with("08") || state.starts_with("57") || state == "25006" || state == "25P03")
+  if (state.starts_with("08") || state.starts_with("57") || state == "25006" || state == "25P03" ||
+      state == "25P04")
     return Break(message);
   if (is_pooled_ && (state == "42P05" || state == "26000")) return TransactionPooler(url_);
   const std::string what = fmt::format("{}: {}", PostgresName(url_), message);
   if (state == "55P03")
     return DatabaseIsAway(url_, "another command holds it, or waits for its synchronous standby. Try again");
-  if (state.starts_with("53"))
-    return absl::ResourceExhaustedError(what + ": tell the database's administrator");
+  if (state.starts_with("53")) {
+    const absl::Status exhausted = absl::ResourceExhaustedError(what + ": tell the database's administrator");
+    return state == "53100" ? WithReason(exhausted, kDiskFull) : exhausted;
+  }
   if (state.starts_with("XX")) return absl::DataLossError(what + ": tell the database's administrator");
   if (state == "42501" || state == "3F000")
     return absl::FailedPreconditionError(what + ": the user must own the database");

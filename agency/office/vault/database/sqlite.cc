@@ -13,6 +13,7 @@
 #include <thread>
 #include <utility>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
 #include "files/file_descriptor.h"
@@ -40,7 +41,8 @@ absl::Status ErrorOf(sqlite3* connection, const char* otherwise = kTemporaryFile
       return absl::DataLossError(
           what + ": restore a backup of it. A backup itself opens only with `symbolon records restore`");
     case SQLITE_FULL:
-      return absl::ResourceExhaustedError(what + ": free some space and run the same command again");
+      return WithReason(
+          absl::ResourceExhaustedError(what + ": free some space and run the same command again"), kDiskFull);
     case SQLITE_CANTOPEN:
     case SQLITE_PERM:
     case SQLITE_READONLY:
@@ -209,9 +211,15 @@ class Sqlite final : public Database {
     return Execute(fmt::format("PRAGMA user_version = {}", format));
   }
 
-  // The write-ahead log would keep what was erased until it is overwritten. Another program that reads at this moment may
-  // prevent it; then the next erasure does it.
-  absl::Status PurgeLog() override { return Execute("PRAGMA wal_checkpoint(TRUNCATE)"); }
+  // The write-ahead log would keep what was erased until it is overwritten. The checkpoint waits for all readers, and blocks
+  // all writers meanwhile. So it gives way to a long read, such as a backup.
+  absl::Status PurgeLog() override {
+    constexpr int kWaitForReadersMs = 250;
+    sqlite3_busy_timeout(connection_, kWaitForReadersMs);
+    absl::Status purged = Execute("PRAGMA wal_checkpoint(TRUNCATE)");
+    sqlite3_busy_timeout(connection_, kWaitForOthersMs);
+    return purged;
+  }
 
   absl::Status CopyInto(VirtualFile& file) {
     return WithSqliteUri(

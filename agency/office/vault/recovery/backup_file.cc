@@ -109,7 +109,10 @@ absl::Status WriteBackupFile(Database& database, const VaultKey& key, uint64_t t
   const WipeOnExit wipe(keys);
   RETURN_IF_ERROR(AppendBackupField(out, time_ms, keys));
   BackupPages pages(out);
-  RETURN_IF_ERROR(CopySqlite(database, pages));
+  const absl::Status copied = CopySqlite(database, pages);
+  database.PurgeDeleted()
+      .IgnoreError();  // for what was erased meanwhile; a full disk must not cost the backup
+  RETURN_IF_ERROR(copied);
   RETURN_IF_ERROR(database.CheckKey());  // A re-keying may have begun meanwhile.
   return out.Finish();
 }

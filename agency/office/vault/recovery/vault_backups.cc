@@ -63,6 +63,10 @@ absl::Status VaultBackups::BackUp(const std::string& file, ByteView passphrase) 
   return Settings(database_).Set("backup", time_ms);  // the log also has those that failed
 }
 
+absl::Status VaultBackups::PurgeErased() {
+  return database_.PurgeDeleted();
+}
+
 absl::StatusOr<uint64_t> VaultBackups::LastBackupMs() {
   ASSIGN_OR_RETURN(const std::optional<uint64_t> time_ms, Settings(database_).Number("backup"));
   return time_ms.value_or(0);

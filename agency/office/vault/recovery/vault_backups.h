@@ -21,6 +21,8 @@ class VaultBackups {
   absl::Status CheckIsFile() const;
   // Writes a copy that the passphrase encrypts whole, and reads it back. Fails with AlreadyExists rather than overwrite a file.
   absl::Status BackUp(const std::string& file, ByteView passphrase);
+  // Removes erased data from the database's own log, in case a backup or another long read has kept an erasure from that.
+  absl::Status PurgeErased();
   // Returns when the last backup was written, or 0 if there was none.
   absl::StatusOr<uint64_t> LastBackupMs();
   // Returns why the last scheduled backup failed, or an empty text if it succeeded.

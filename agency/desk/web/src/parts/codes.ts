@@ -233,6 +233,12 @@ async function codesInText(file: File): Promise<string[]> {
   return [text];
 }
 
+/** A browser that lacks a feature throws JavaScript's own errors. PDF.js passes those of its worker on as `details`. */
+function isFaultOfBrowser(error: unknown): boolean {
+  const thrown = error instanceof Error && 'details' in error ? error.details : error;
+  return /^(Type|Reference|Syntax)Error/.test(String(thrown));
+}
+
 /**
  * Reads a PDF, a picture, or a text with a code on each line. Every code, every page without one, and a file that cannot be read get
  * an entry, so the list is never empty. Throws MissingFile.
@@ -252,7 +258,7 @@ export async function papersInFile(file: File, { most = MOST_PAGES, onPage }: Re
     return papersOf(codes, file.name);
   } catch (error) {
     if (error instanceof MissingFile) throw error;
-    const { reason, format } = error instanceof BadFile ? error : new BadFile('damaged_file');
+    const { reason, format } = error instanceof BadFile ? error : new BadFile(isFaultOfBrowser(error) ? 'browser_failed' : 'damaged_file');
     return [{ from: file.name, result: unreadable(t(`trouble.${reason}`, { format })) }];
   }
 }
