@@ -1,4 +1,4 @@
-symbolon_room(node DEPENDS symbolon_api symbolon_http symbolon_storage symbolon_lookup absl::flat_hash_map absl::flat_hash_set absl::synchronization prometheus-cpp::core spdlog::spdlog)
+symbolon_room(node DEPENDS symbolon_api symbolon_http symbolon_storage symbolon_lookup absl::flat_hash_map absl::flat_hash_set absl::synchronization prometheus-cpp::core)
 target_compile_definitions(symbolon_node PRIVATE SYMBOLON_VERSION="${PROJECT_VERSION}")
 add_executable(symbolond main.cc)
 target_link_libraries(symbolond PRIVATE symbolon_node symbolon_version)

@@ -31,6 +31,7 @@ void OnFatalSignal(int number) {
       "\n",
       static_cast<int>(date.year()), static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()),
       time.hours().count(), time.minutes().count(), time.seconds().count(), time.subseconds().count(), name);
+  alarm(1);  // ends the process if nobody reads the log
   [[maybe_unused]] const ssize_t ignored = write(STDERR_FILENO, line.data(), written.size);
   raise(number);  // SA_RESETHAND has restored the default action.
 }

@@ -2,12 +2,11 @@
 
 #include <fmt/chrono.h>
 #include <fmt/format.h>
-#include <spdlog/sinks/base_sink.h>
-#include <spdlog/sinks/stdout_sinks.h>
-#include <spdlog/spdlog.h>
 
 #include <chrono>
 #include <mutex>
+
+#include "node/log_output.h"
 
 namespace symbolon::node {
 namespace {
@@ -52,23 +51,20 @@ std::string Timestamp(uint64_t wall_ms) {
                      wall_ms % 1000);
 }
 
+std::string LineOf(uint64_t wall_ms, LogLevel level, const std::string& node, std::string_view event,
+                   Logger::Fields fields) {
+  std::string line = fmt::format(R"({{"time":"{}","level":"{}")", Timestamp(wall_ms),
+                                 kLevelNames[static_cast<size_t>(level)]);
+  AppendField(line, {"node", node});
+  AppendField(line, {"event", event});
+  for (const LogField& field : fields) AppendField(line, field);
+  return line + '}';
+}
+
 uint64_t SystemMilliseconds() {
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   return static_cast<uint64_t>(std::chrono::duration_cast<std::chrono::milliseconds>(now).count());
 }
-
-class CallbackSink : public spdlog::sinks::base_sink<std::mutex> {
- public:
-  explicit CallbackSink(std::function<void(const std::string&)> callback) : callback_(std::move(callback)) {}
-
- private:
-  void sink_it_(const spdlog::details::log_msg& message) override {
-    callback_(std::string(message.payload.data(), message.payload.size()));
-  }
-  void flush_() override {}
-
-  const std::function<void(const std::string&)> callback_;
-};
 
 }  // namespace
 
@@ -80,40 +76,34 @@ LogLevel LogLevelFromName(std::string_view name) {
 }
 
 struct Logger::Output {
-  explicit Output(spdlog::sink_ptr sink) : logger("symbolond", std::move(sink)) {
-    logger.set_pattern("%v");
-    logger.set_level(spdlog::level::trace);
-    logger.flush_on(spdlog::level::trace);
-    logger.set_error_handler(
-        [](const std::string&) {});  // a full disk under the log must not add to the trouble
-  }
-  spdlog::logger logger;
+  const std::function<void(const std::string&)> sink;
+  std::mutex mutex = {};
 };
 
 Logger::Logger(std::string node_name, LogLevel least)
-    : node_name_(std::move(node_name)),
-      least_(least),
-      wall_ms_(SystemMilliseconds),
-      output_(std::make_unique<Output>(std::make_shared<spdlog::sinks::stderr_sink_mt>())) {}
+    : node_name_(std::move(node_name)), least_(least), wall_ms_(SystemMilliseconds) {}
 
 Logger::Logger(std::string node_name, LogLevel least, std::function<void(const std::string& line)> sink,
                std::function<uint64_t()> wall_ms)
     : node_name_(std::move(node_name)),
       least_(least),
       wall_ms_(wall_ms ? std::move(wall_ms) : SystemMilliseconds),
-      output_(std::make_unique<Output>(std::make_shared<CallbackSink>(std::move(sink)))) {}
+      output_(std::make_unique<Output>(std::move(sink))) {}
 
-Logger::~Logger() = default;
+Logger::~Logger() {
+  if (!output_) FlushLog();
+}
 
 void Logger::Write(LogLevel level, std::string_view event, Fields fields) {
   if (level < least_) return;
-  std::string line = fmt::format(R"({{"time":"{}","level":"{}")", Timestamp(wall_ms_()),
-                                 kLevelNames[static_cast<size_t>(level)]);
-  AppendField(line, {"node", node_name_});
-  AppendField(line, {"event", event});
-  for (const LogField& field : fields) AppendField(line, field);
-  line += '}';
-  output_->logger.log(spdlog::level::info, spdlog::string_view_t(line.data(), line.size()));
+  const std::string line = LineOf(wall_ms_(), level, node_name_, event, fields);
+  if (!output_) {
+    return QueueLogLine(line, [this](uint64_t count) {
+      return LineOf(wall_ms_(), LogLevel::kWarning, node_name_, "log_lines_dropped", {{"count", count}});
+    });
+  }
+  const std::lock_guard lock(output_->mutex);
+  output_->sink(line);
 }
 
 }  // namespace symbolon::node

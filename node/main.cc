@@ -29,6 +29,7 @@
 #include "node/config.h"
 #include "node/fatal_signals.h"
 #include "node/log.h"
+#include "node/log_output.h"
 #include "node/mirroring/import.h"
 #include "node/node.h"
 #include "storage/lost_data.h"
@@ -195,6 +196,12 @@ int Import(const Arguments& arguments) {
                   imported->entries, imported->new_entries, ToHex(imported->root)));
 }
 
+// Without destructors: nothing may be promised or written after a failed write.
+[[noreturn]] void EndAtOnce() {
+  FlushLog();
+  _exit(kFatal);
+}
+
 int Run(const Arguments& arguments) {
   AllowManyFiles();
   // Threads inherit the mask: the signals come to sigwait and nowhere else.
@@ -204,6 +211,7 @@ int Run(const Arguments& arguments) {
   sigaddset(&signals, SIGINT);
   pthread_sigmask(SIG_BLOCK, &signals, nullptr);
   signal(SIGPIPE, SIG_IGN);
+  signal(SIGHUP, SIG_IGN);  // Scripts that rotate logs or renew certificates send it.
 
   Logger start_log("", LogLevel::kInfo);
   if (const absl::Status library = CheckLibsodium(); !library.ok()) {
@@ -220,8 +228,7 @@ int Run(const Arguments& arguments) {
   const bool is_mirror = config->is_mirror();
   auto log = std::make_shared<Logger>(is_mirror ? config->node_name : std::to_string(config->node_number),
                                       LogLevelFromName(config->log_level));
-  // Without destructors: nothing may be promised or written after a failed write.
-  const auto end = [](const absl::Status&) { _exit(kFatal); };
+  const auto end = [](const absl::Status&) { EndAtOnce(); };
   const NodeOptions options{
       .config = *std::move(config), .create_store = arguments.create, .log = log, .on_fatal = end};
   const absl::Status here = CheckPlaceOf(options.config, arguments.moved);
@@ -242,7 +249,7 @@ int Run(const Arguments& arguments) {
   settle();
   alarm(0);
   const absl::Status stopped = (*node)->Stop();
-  if (absl::IsDeadlineExceeded(stopped)) _exit(kFatal);
+  if (absl::IsDeadlineExceeded(stopped)) EndAtOnce();
   return stopped.ok() ? kStopped : kFatal;
 }
 

@@ -72,7 +72,8 @@ absl::Status RunningNode::Begin() {
   RETURN_IF_ERROR(clients_->Load());
   answering_ = std::make_unique<Answering>(&context_, applying_.get(), proposing_.get(), others_.get(),
                                            clients_.get());
-  upkeep_ = std::make_unique<Upkeep>(&context_, store_.get(), applying_.get(), others_.get(), clients_.get());
+  upkeep_ = std::make_unique<Upkeep>(&context_, store_.get(), applying_.get(), proposing_.get(),
+                                     others_.get(), clients_.get());
   context_.log->Info("started", {{"applied_index", applying_->view()->applied_index},
                                  {"last_index", raft_log_->LastIndex().value()},
                                  {"term", raft_log_->hard_state().term.value()},

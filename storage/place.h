@@ -12,6 +12,9 @@
 
 namespace symbolon::storage {
 
+// In the data directory of a new network's node: the stewards' signed first decision, until the ledger has it.
+inline constexpr char kFirstDecisionFile[] = "FIRST_DECISION";
+
 // FailedPrecondition, with what to do, when `dir` has a store of another format. Only reads.
 absl::Status CheckFormat(const std::string& dir);
 

@@ -12,6 +12,7 @@
 #include "provision/node_folder.h"
 #include "provision/prepare.h"
 #include "provision/undo.h"
+#include "storage/place.h"
 
 namespace symbolon::cli {
 namespace {
@@ -43,6 +44,9 @@ absl::Status SignFirstDecision(const Path& network, const ledger::Genesis& genes
                      ReadStewardFile(StewardDir(network, agency.id) / "steward.toml"));
     RETURN_IF_ERROR(Sign(steward, members, proposal));
   }
+  ASSIGN_OR_RETURN(const Bytes decision, AssembleDecision(proposal, members));
+  for (const ledger::Agency& agency : genesis.registry.agencies)
+    RETURN_IF_ERROR(WriteText(NodeData(network, agency.id) / storage::kFirstDecisionFile, decision));
   return WriteProposalFile(FirstDecisionFile(network), proposal);
 }
 

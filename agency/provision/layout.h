@@ -33,7 +33,7 @@ inline Path PlanFile(const Path& network) {
   return network / "network.toml";
 }
 
-// Signed by all stewards, until `network up` has submitted it.
+// Signed by all stewards, until `network up` has seen it carried out. The nodes have copies.
 inline Path FirstDecisionFile(const Path& network) {
   return network / "first.proposal";
 }

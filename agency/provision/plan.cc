@@ -93,7 +93,7 @@ absl::StatusOr<NetworkPlan> ParseNetworkPlan(const std::string& toml, const std:
   if (stewards > 255) return table.Error("agency", "at most 255: each has a steward");
   ASSIGN_OR_RETURN(int64_t threshold, table.IntegerOr("steward_threshold", 1, stewards, stewards / 2 + 1));
   plan.steward_threshold = static_cast<int>(threshold);
-  ASSIGN_OR_RETURN(const int64_t tolerance, table.IntegerOr("tolerance", 0, 255, 0));
+  ASSIGN_OR_RETURN(const int64_t tolerance, table.IntegerOr("tolerance", 0, 255, plan.voters() >= 4 ? 1 : 0));
   plan.tolerance = static_cast<int>(tolerance);
   return plan;
 }

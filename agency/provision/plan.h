@@ -29,7 +29,7 @@ struct NetworkPlan {
   uint32_t issue_time_granularity = 3600;  // seconds
   int certificate_days = 825;
   int steward_threshold = 0;  // how many of the agencies' stewards decide on members; never 0 when parsed
-  int tolerance = 0;          // voters that may lie, from its first start on
+  int tolerance = 0;  // voters that may lie, from its first start on; by default 1 from four voters on
   std::vector<AgencyPlan> agencies;
 
   size_t voters() const;

@@ -17,6 +17,8 @@
 #include "client/governance/submit.h"
 #include "client/json.h"
 #include "client/nodes/connect.h"
+#include "client/nodes/moved_node.h"
+#include "client/nodes/patience.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
 #include "provision/node_folder.h"
@@ -48,11 +50,14 @@ std::vector<NodeFolder> FoundingNodes(const Path& network, const std::vector<std
   return nodes;
 }
 
+absl::StatusOr<ClientProfile> OperatorOf(const NodeFolder& node) {
+  return LoadProfile(Profile(node.dir.parent_path().parent_path(), node.agency, "operator"));
+}
+
 // What a node says of itself, as its own operator asks. `client` keeps the connection for as long as the node answers.
 absl::StatusOr<api::NodeState> StateOf(const NodeFolder& node, std::unique_ptr<api::Client>& client) {
   if (!client) {
-    const Path profile_file = Profile(node.dir.parent_path().parent_path(), node.agency, "operator");
-    ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file));
+    ASSIGN_OR_RETURN(const ClientProfile profile, OperatorOf(node));
     ASSIGN_OR_RETURN(client, ConnectToNode(profile, node.node, kCallTimeoutMs));
   }
   absl::StatusOr<api::NodeState> state = client->State();
@@ -69,7 +74,7 @@ bool IsOfNoMember(const NodeFolder& node, const absl::Status& status) {
 
 // A node that cannot start says why in the last line of its log. Earlier lines may be those of earlier starts.
 absl::Status NodeHasEnded(const NodeFolder& node) {
-  const Json last = Json::parse(LogTail(node.dir, 1), nullptr, /*allow_exceptions=*/false);
+  const Json last = ParseJson(LogTail(node.dir, 1));
   const bool has_reason = last.contains("reason") && last["reason"].is_string();
   return absl::UnavailableError(fmt::format(
       "the node of {} in {} has ended. Correct the cause, and repeat the command; other nodes keep running. "
@@ -132,6 +137,9 @@ absl::StatusOr<std::string> WaitForLeaderOf(const std::vector<NodeFolder>& nodes
       // Such a node could not even be asked. If it cannot start, it ends within moments.
       if (absl::IsNotFound(answer.status()) && Clock::now() < began + kReachOthers) return answer.status();
       if (IsOfNoMember(node, answer.status())) continue;
+      if (IsAway(answer.status()) && Clock::now() > began + kReachOthers) {
+        if (const auto profile = OperatorOf(node); profile.ok()) LearnsOfMove(*profile, node.node);
+      }
       ASSIGN_OR_RETURN(const api::NodeState state, answer);
       if (state.kind == "joining" || state.kind == "removed") continue;
       if (!first_answer) first_answer = Clock::now();

@@ -137,7 +137,13 @@ void Answering::FillMembers(const ConsensusView& consensus, api::NodeState* out)
   const auto catching_up = context_->catching_up.Get();
   const auto reports = context_->reports.Get();
   std::set<uint64_t> ready;
-  for (const auto& ref : registry.members()) {
+  auto nodes = registry.members();
+  // A node whose removal waits still votes.
+  for (const consensus::NodeId voter : in_force.voters()) {
+    if (const auto ref = registry.FindNode(voter.value()); ref && !ref->node->IsMember())
+      nodes.push_back(*ref);
+  }
+  for (const auto& ref : nodes) {
     const consensus::NodeId number(ref.node->number);
     const bool is_self = number == context_->self;
     const auto peer = is_self ? nullptr : others_->FindPeer(number);

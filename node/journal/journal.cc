@@ -194,7 +194,9 @@ void Journal::Write() {
   const uint64_t end = durable_.bytes;
   storage::FixedFile* const file = file_.get();
   mutex_.unlock();
-  const absl::Status status = file->Write(end, lines);
+  // Lines in a file that has lost its name would vanish with the process.
+  absl::Status status = file->CheckInPlace(end);
+  if (status.ok()) status = file->Write(end, lines);
   absl::StatusOr<Bytes> signed_head = status.ok() ? sign_(head) : status;
   mutex_.lock();
   writing_ = false;

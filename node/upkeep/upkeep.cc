@@ -26,8 +26,8 @@ constexpr std::chrono::seconds kBetweenProgressLines{10};
 
 }  // namespace
 
-Upkeep::Upkeep(Context* context, storage::Store* store, Applying* applying, Others* others,
-               NamedClients* clients)
+Upkeep::Upkeep(Context* context, storage::Store* store, Applying* applying, Proposing* proposing,
+               Others* others, NamedClients* clients)
     : context_(context),
       store_(store),
       applying_(applying),
@@ -36,6 +36,7 @@ Upkeep::Upkeep(Context* context, storage::Store* store, Applying* applying, Othe
       client_lists_(context, applying, others, clients),
       certificates_(context),
       evidence_(context, applying),
+      first_decision_(context, applying, proposing),
       comparer_(
           context->self.value(), context->files.network,
           HeadComparer::Callbacks{
@@ -85,6 +86,7 @@ void Upkeep::Turn() {
   certificates_.Turn(now);
   clients_->FollowMembers();
   if (!context_->config.is_mirror()) client_lists_.Turn(now);
+  first_decision_.Turn(now);
   LookForRot(now);
   WarmCaches(now);
   ConvertTagIndex(now);

@@ -14,6 +14,7 @@
 #include "node/rate_limit.h"
 #include "node/upkeep/catch_up_watch.h"
 #include "node/upkeep/evidence_keeper.h"
+#include "node/upkeep/first_decision.h"
 #include "node/upkeep/head_comparer.h"
 #include "node/upkeep/peer_memory.h"
 #include "storage/recovery/background_check.h"
@@ -24,7 +25,8 @@ namespace symbolon::node {
 class Upkeep {
  public:
   // All must outlive it.
-  Upkeep(Context* context, storage::Store* store, Applying* applying, Others* others, NamedClients* clients);
+  Upkeep(Context* context, storage::Store* store, Applying* applying, Proposing* proposing, Others* others,
+         NamedClients* clients);
 
   void Start() { worker_->Start(); }
   void Stop() { worker_->Stop(); }
@@ -52,6 +54,7 @@ class Upkeep {
   ListsFromPeers client_lists_;
   CertificateCare certificates_;
   EvidenceKeeper evidence_;
+  FirstDecision first_decision_;
   HeadComparer comparer_;
   RateLimit refused_heads_;
   CatchUpWatch catch_up_;

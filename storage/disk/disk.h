@@ -43,6 +43,8 @@ class FixedFile {
   // Durable when it returns OK. When power is lost before that, each 4 KiB block that it touches may hold the
   // old bytes, the new ones, or a mixture; other blocks are not hurt.
   [[nodiscard]] virtual absl::Status Write(uint64_t offset, ByteView bytes) = 0;
+  // FailedPrecondition if its name now leads to another file or to none, or if it has another length than `size`.
+  [[nodiscard]] virtual absl::Status CheckInPlace(uint64_t /*size*/) const { return absl::OkStatus(); }
 };
 
 // Thread-safe. Errors of files are those of files/atomic_file.h.

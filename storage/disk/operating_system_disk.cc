@@ -1,10 +1,12 @@
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <sys/stat.h>
 
 #include <cerrno>
 #include <cstdio>
 #include <filesystem>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "files/atomic_file.h"
@@ -33,6 +35,15 @@ class OperatingSystemFile final : public FixedFile {
     if (n != static_cast<ssize_t>(bytes.size()))
       return absl::InternalError(fmt::format("writing {}: cut short", path_));
     return absl::OkStatus();
+  }
+
+  absl::Status CheckInPlace(uint64_t size) const override {
+    struct stat opened = {}, named = {};
+    if (::fstat(fd_.get(), &opened) != 0) return files::ErrnoStatus(errno, "examining", path_);
+    if (::stat(path_.c_str(), &named) == 0 && named.st_dev == opened.st_dev &&
+        named.st_ino == opened.st_ino && std::cmp_equal(opened.st_size, size))
+      return absl::OkStatus();
+    return absl::FailedPreconditionError(path_ + " was deleted, moved or changed while the node had it open");
   }
 
  private:

@@ -35,7 +35,7 @@ ONLY_IN = {
     'qrencode': {'office'}, 'sqlite3': {'office/vault'}, 'libpq': {'office/vault'},
     'librsvg': {'office'}, 'cairo': {'office'}, 'pango': {'office'}, 'intel-ipsec-mb': {'base'},
     'zip.h': {'tables'}, 'expat.h': {'tables'}, 'curl/': {'http'},
-    'CLI/': {'cli'}, 'boost/': {'api', 'http', 'office'}, 'prometheus/': {'node', 'serve', 'app/admin'}, 'spdlog': {'node'},
+    'CLI/': {'cli'}, 'boost/': {'api', 'http', 'office'}, 'prometheus/': {'node', 'serve', 'app/admin'},
     'openssl/x509': {'api', 'client/documents', 'files'},
 }
 # Only programs print, or read standard input.

@@ -31,7 +31,8 @@ constexpr int kTimeoutMs = 60000;
 constexpr size_t kMaxGenesisBytes = 4 << 20;
 
 std::string Plan(const std::vector<std::string>& agencies, const std::string& type, const Sites* sites) {
-  std::string plan = "origin = \"bench.symbolon.example\"\n";
+  // The stages that measure f = 1 make that decision themselves.
+  std::string plan = "origin = \"bench.symbolon.example\"\ntolerance = 0\n";
   for (size_t i = 0; i < agencies.size(); ++i) {
     plan += fmt::format(
         "[[agency]]\nid = \"{0}\"\nname = \"{0}\"\nissues = [\"{1}\"]\n"

@@ -161,15 +161,20 @@ class Clock:
 
 
 class Network:
-    """The training network in a folder of its own. Use as a context manager. Without `up` no node is started yet."""
+    """The training network in a folder of its own. Use as a context manager. Without `up` no node is started yet.
 
-    def __init__(self, plan=None, up=True):
+    Many tests stop two of its five voters, or count its entries. So f is 0, unless the plan states it or `tolerance` is None.
+    """
+
+    def __init__(self, plan=None, up=True, tolerance=0):
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix='symbolon-test-'))
         self.path = self.folder / 'network'
-        self.plan, self.up = plan, up
+        self.plan, self.up, self.tolerance = plan, up, None if 'tolerance' in (plan or '') else tolerance
 
     def __enter__(self):
         arguments = ['network', 'init', '--out', self.path]
+        if self.tolerance is not None:
+            arguments += ['--tolerance', self.tolerance]
         if self.plan:
             (self.folder / 'network.toml').write_text(self.plan)
             arguments += ['--config', self.folder / 'network.toml']

@@ -9,6 +9,7 @@
 #include <optional>
 
 #include "app/admin/audit_metrics.h"
+#include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "cli/commands/command.h"
@@ -130,6 +131,24 @@ std::string TextFileOf(const std::string& report) {
   return std::filesystem::path(report).replace_extension(".txt").string();
 }
 
+// Only a sound audit of a ledger that is no shorter may replace a sound report. Any other one may be the only evidence of a
+// finding, or of the head that a later ledger has lost.
+absl::Status KeepFormerReport(const Console& console, const Audited& audit, const std::string& file) {
+  constexpr size_t kLargestReport = size_t{1} << 30, kDigitsOfName = 8;
+  if (!files::FileExists(file)) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(file, kLargestReport));
+  const Json former = ParseJson(text);
+  if (!former.is_object()) return absl::OkStatus();
+  if (audit.Agrees() && former.value("ok", Json()) == true &&
+      former.value("entries", Json()) <= Json(audit.report.entries))
+    return absl::OkStatus();
+  const std::string kept = Path(file).replace_extension(
+      fmt::format(".kept-{}.json", ToHex(Sha256(text)).substr(0, kDigitsOfName)));
+  RETURN_IF_ERROR(files::WriteFileAtomically(kept, text, 0600));
+  console.Line("  the former report is kept as " + kept);
+  return absl::OkStatus();
+}
+
 // `statuses` is null unless a question was answered.
 absl::Status WriteReport(const Audited& audit, const Json& months, const Json& statuses,
                          const AuditOptions& o) {
@@ -205,6 +224,7 @@ absl::StatusOr<ExitCode> Audit(const Console& console, const AuditOptions& o) {
   }
   console.Object(json);
   if (!o.report.empty()) {
+    RETURN_IF_ERROR(KeepFormerReport(console, audit, o.report));
     RETURN_IF_ERROR(WriteReport(audit, json["months"], statuses, o));
     console.Line(fmt::format("  report: {} to print, {} for programs", TextFileOf(o.report), o.report));
   }

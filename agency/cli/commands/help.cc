@@ -79,7 +79,7 @@ constexpr std::string_view kHelpExamples[] = {
     "log show --act revoke --actor ana",
     "log export --out december.log",
     "network init Kenya Ghana 'URY-DGREC=Registro de Estado Civil'",
-    "network init --tolerance 1 --out net",
+    "network init --out net",
     "network up net",
     "member sign ken.proposal --steward steward.toml",
     "serve --token-file token --http 127.0.0.1:8080",

@@ -43,6 +43,9 @@ absl::StatusOr<ExitCode> Init(const Console& console, const std::vector<std::str
   console.Good(fmt::format("network {} of {} agencies in {}", plan.origin, plan.agencies.size(), out));
   for (const AgencyPlan& agency : plan.agencies)
     console.Line(fmt::format("  {:<14} {}", agency.id, agency.name));
+  console.Line(plan.tolerance > 0 ? fmt::format("  its {} voters tolerate {} Byzantine node{}", plan.voters(),
+                                                plan.tolerance, plan.tolerance > 1 ? "s" : "")
+                                  : "  it tolerates no Byzantine node");
   const std::string notice =
       "for training only: the private keys of all agencies are in this one directory. States found a real "
       "network with symbolon network prepare, found and join";
@@ -260,8 +263,9 @@ void AddNetwork(CLI::App& app, Context& context) {
   init->add_option("--config", *config, "network.toml, for a plan with more settings")->excludes(states);
   init->add_option("--out", *out, "Directory to create")->capture_default_str();
   auto tolerance = std::make_shared<std::optional<int>>();
-  init->add_option("--tolerance", *tolerance,
-                   "Voters that may lie (f); 1 is recommended, and needs four agencies (default: 0)")
+  init->add_option(
+          "--tolerance", *tolerance,
+          "Byzantine voters to tolerate (f); 1 needs four voters (default: 1 from four voters on, else 0)")
       ->check(CLI::Range(0, 255));
   add_token(init, *token);
   OnRun(init, context,

@@ -9,10 +9,9 @@
 #include "client/checkup/checkup.h"
 #include "client/files.h"
 #include "client/governance/propose.h"
-#include "client/nodes/background.h"
 #include "client/nodes/connect.h"
 #include "client/nodes/find_node.h"
-#include "client/nodes/head_memory.h"
+#include "client/nodes/moved_node.h"
 #include "client/nodes/patience.h"
 #include "files/atomic_file.h"
 #include "provision/node_folder.h"
@@ -71,25 +70,6 @@ Json ToJson(const api::NodeState& s) {
           {"warnings", warnings},
           {"certificates", certificates},
           {"peers", peers}};
-}
-
-// Asks the other voters whether the node has another address by now, or was replaced, and stores what they prove.
-bool LearnsOfMove(const ClientProfile& profile, const std::string& name) {
-  constexpr int kOthersWithinMs = 2000;
-  const auto trust = LoadTrust(profile);
-  const auto before = trust.ok() ? trust->registry().FindNodeByName(name) : std::nullopt;
-  if (!before) return false;
-  const auto knows_more = [&](const std::string& voter) {
-    const auto other = ConnectTo(profile, voter, kOthersWithinMs);
-    HeadMemory memory(profile, *trust);
-    return other.ok() && memory.Check(**other).ok() &&
-           *memory.trust().registry().FindNodeByName(name)->node != *before->node;
-  };
-  std::vector<Background<bool>> asked;
-  for (const std::string& voter : trust->VotersNow()) {
-    if (voter != name) asked.push_back(Background<bool>::Start([=] { return knows_more(voter); }));
-  }
-  return std::ranges::any_of(asked, &Background<bool>::Take);
 }
 
 // The node that is meant may have joined since this client last asked who the members are.

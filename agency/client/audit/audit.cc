@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "base/error_reason.h"
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
@@ -55,7 +56,14 @@ std::vector<SeenHead> HeadsAtHand(const ledger::Trust& trust, const std::string&
 absl::Status CheckReportStatesHead(const std::string& file, const ledger::Head& head) {
   ASSIGN_OR_RETURN(const Bytes bytes, files::ReadWholeFile(file, kMaxHeadFile));
   const Json report = ParseJson(bytes);
-  if (!report.is_object() || report.value("ok", Json()) == false) return absl::OkStatus();
+  if (!report.is_object()) return absl::OkStatus();
+  if (report.value("ok", Json()) == false)
+    return WithReason(absl::FailedPreconditionError(fmt::format(
+                          "{}: is the report of a failed audit, so it is no start for another. Give --since "
+                          "the last report that has passed. "
+                          "If this one has replaced it, it is kept beside it, with \".kept-\" in its name",
+                          file)),
+                      "failed_audit");
   const Json proved = {
       {"entries", head.size}, {"root", ToHex(head.ledger_root)}, {"status_root", ToHex(head.status_root)}};
   for (const auto& [field, value] : proved.items()) {

@@ -24,6 +24,7 @@
 #include "client/offline/sync.h"
 #include "client/offline/sync_lists.h"
 #include "client/profile/own_certificate.h"
+#include "client/trust/training.h"
 #include "files/atomic_file.h"
 #include "identity/catalogue/catalogue.h"
 
@@ -284,6 +285,21 @@ void CheckVotes(const ledger::Registry& registry, Checkup& checkup) {
   }
 }
 
+// A genesis cannot state f. Stewards who have decided on other things since may have chosen to stay without it.
+void CheckFirstDecision(const ClientProfile& profile, const ledger::Trust& trust, Checkup& checkup) {
+  constexpr size_t kVotersForTolerance = 4;
+  if (trust.registry().liars > 0 || trust.registry().voters().size() < kVotersForTolerance ||
+      IsTrainingNetwork(profile.genesis_file))
+    return;
+  const char* const what = "The network tolerates no Byzantine node, so one voter can halt or fork it.";
+  if (trust.membership().version > 0)
+    return checkup.Warn("members", "no_tolerance", what,
+                        "symbolon member propose tolerance 1 --out tolerance.proposal");
+  checkup.Later("nodes", "first_decision",
+                fmt::format("The stewards have not made their first decision. {}", what),
+                "Have them make it: docs/operating/founding.md#4-the-stewards-make-the-first-decision");
+}
+
 // A monitor may run as a user who must not write the post's files, so a missing right is only a warning.
 void CheckWrites(const offline::Post& post, Checkup& checkup) {
   const absl::Status writes = offline::CheckPostWrites(post);
@@ -383,6 +399,7 @@ absl::StatusOr<ledger::Trust> CheckClient(const ClientProfile& profile, const Ch
     }
     CheckNodes(profile, heads, node_has_spoken, checkup);
     CheckLookups(profile, trust.registry(), heads, checkup);
+    CheckFirstDecision(profile, trust, checkup);
   }
   CheckRefusedJournals(profile, trust, checkup);
   CheckBundleSize(trust, checkup);

@@ -4,6 +4,7 @@
 
 #include "base/status_macros.h"
 #include "client/governance/consequences.h"
+#include "client/governance/new_address.h"
 #include "client/governance/proposal_file.h"
 #include "client/nodes/connect.h"
 #include "ledger/entries/action_words.h"
@@ -29,6 +30,7 @@ absl::StatusOr<Proposed> Propose(const MembersNow& now, ledger::Action action, c
     return absl::FailedPreconditionError(
         fmt::format("this cannot be decided: {}", WhyNot(members, action, verdict)));
   }
+  RETURN_IF_ERROR(CheckNewAddress(*now.client, members, action));
   // An agency has one vote.
   if (const auto* add = std::get_if<ledger::AddNode>(&action);
       add && add->node.kind == ledger::NodeKind::kVoter) {

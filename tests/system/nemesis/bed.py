@@ -232,7 +232,7 @@ class Bed:
         return next(n for n in self.nodes if n.agency == agency)
 
     def _make_network(self, agencies):
-        plan = ['origin = "nemesis.symbolon.example"', 'issue_time_granularity_seconds = 60']
+        plan = ['origin = "nemesis.symbolon.example"', 'tolerance = 0', 'issue_time_granularity_seconds = 60']
         for i, (agency, *record_types) in enumerate(agencies):
             address = f'{links.address(i + 1)}:{links.PORT}' if self.links else '127.0.0.1:0'
             plan += ['[[agency]]', f'id = "{agency}"', f'name = "{agency}"', f'issues = {json.dumps(record_types)}',
