@@ -200,7 +200,7 @@ if(SYMBOLON_NODE_ONLY)
   return()
 endif()
 
-foreach(folder identity client office app app/typescript cli desk service verifier system interfaces package building compatibility
+foreach(folder identity client office app app/typescript cli desk service verifier system limits interfaces package building compatibility
     conformance/exports bench lint)
   add_subdirectory(${folder})
 endforeach()

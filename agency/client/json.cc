@@ -6,7 +6,7 @@
 namespace symbolon {
 
 Json ParseJson(std::string_view text) {
-  std::expected<Json, JsonFault> read = ReadJsonWithin<Json>(text);
+  std::expected<Json, JsonFault> read = ReadJsonWithin<Json>(text, {.values = kMaxJsonValues});
   return read ? *std::move(read) : Json(Json::value_t::discarded);
 }
 

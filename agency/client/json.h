@@ -12,6 +12,8 @@ namespace symbolon {
 // This type keeps the keys of an object in the order of insertion. documents::Json sorts them.
 using Json = nlohmann::ordered_json;
 
+inline constexpr size_t kMaxJsonValues = 500'000;
+
 // Parses untrusted text. The result is_discarded() if the reader refuses it (base/json_reader.h).
 Json ParseJson(std::string_view text);
 

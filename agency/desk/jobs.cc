@@ -1,11 +1,12 @@
 #include "desk/jobs.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace symbolon::desk {
 namespace {
 
-constexpr size_t kMostAtOnce = 64, kMostWarnings = 20;
+constexpr size_t kMostAtOnce = 64, kMostResultsOfUser = 100, kMostWarnings = 20;
 constexpr auto kProgressEvery = std::chrono::milliseconds(100);
 constexpr auto kWait = std::chrono::seconds(2);
 // A result can have personal data, so it does not stay for long. What pages want to show again when they are loaded anew has
@@ -25,6 +26,14 @@ uint64_t Jobs::Start(const app::Principal& user, Work work, Json about) {
   const std::lock_guard lock(mutex_);
   const auto running = std::ranges::count_if(jobs_, [](const Job& job) { return !job.exit_code; });
   if (static_cast<size_t>(running) >= kMostAtOnce) return 0;
+  auto results = jobs_ | std::views::filter([&](const Job& job) {
+                   return job.exit_code && job.about.is_null() && job.owner == user.actor().stamp;
+                 });
+  if (static_cast<size_t>(std::ranges::distance(results)) >= kMostResultsOfUser) {
+    const auto oldest = std::ranges::min_element(results, {}, &Job::ended).base();
+    if (oldest->thread.joinable()) oldest->thread.join();
+    jobs_.erase(oldest);
+  }
   Job& job = jobs_.emplace_back();
   job.number = ++last_;
   job.owner = user.actor().stamp;
@@ -82,12 +91,12 @@ Json Jobs::Describe(const Job& job) {
 
 Json Jobs::Wait(const app::Principal& user, uint64_t number, uint64_t seen) {
   const std::lock_guard lock(mutex_);
-  const auto job = std::ranges::find(jobs_, number, &Job::number);
-  if (job == jobs_.end() || job->owner != user.actor().stamp) return nullptr;
-  // Only jobs that have ended are forgotten, and not before a while.
   const auto deadline = std::chrono::steady_clock::now() + kWait;
-  while (!job->exit_code && job->progress <= seen) {
-    if (!changed_.WaitUntil(mutex_, deadline)) break;
+  std::list<Job>::iterator job;
+  for (bool is_in_time = true;; is_in_time = changed_.WaitUntil(mutex_, deadline)) {
+    job = std::ranges::find(jobs_, number, &Job::number);
+    if (job == jobs_.end() || job->owner != user.actor().stamp) return nullptr;
+    if (job->exit_code || job->progress > seen || !is_in_time) break;
   }
   Json found = Describe(*job);
   if (job->exit_code) {

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 #include <sstream>
 #include <toml.hpp>
 
@@ -75,11 +76,27 @@ bool IsTooDeep(const std::string& text) {
   return false;
 }
 
+// The parser reads a value's whole line for each value. Returns the line at which that work passes a second's worth.
+std::optional<size_t> LineWithTooManyValues(std::string_view text) {
+  constexpr size_t kMostWork = size_t{1} << 27;
+  size_t number = 0, work = 0;
+  for (const auto line : text | std::views::split('\n')) {
+    ++number;
+    work += line.size() * static_cast<size_t>(std::ranges::count(line, ','));
+    if (work > kMostWork) return number;
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 absl::StatusOr<TomlTable> TomlTable::Parse(const std::string& text, const std::string& name) {
   if (text.size() > kMaxBytes || IsTooDeep(text)) {
     return absl::InvalidArgumentError(fmt::format("{}: over {} bytes or nested too deep", name, kMaxBytes));
+  }
+  if (const std::optional<size_t> line = LineWithTooManyValues(text)) {
+    return absl::InvalidArgumentError(
+        fmt::format("{}, line {}: has too many values; give each a line of its own", name, *line));
   }
   try {
     std::istringstream in(text);

@@ -16,7 +16,8 @@ namespace symbolon {
 // A table of a TOML file. Cheap to copy; read-only; thread-safe.
 class TomlTable {
  public:
-  // `name` is the file's name in messages. Files over 1 MiB or nested more than 64 deep are refused.
+  // `name` is the file's name in messages. Files over 1 MiB or nested more than 64 deep are refused, and so
+  // are lines with thousands of values.
   static absl::StatusOr<TomlTable> Parse(const std::string& text, const std::string& name);
 
   bool Has(const std::string& key) const;

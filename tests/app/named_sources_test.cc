@@ -95,11 +95,11 @@ TEST_F(NamedSource, TakesOverAllOfAFormerSourceForGood) {
   EXPECT_EQ(std::ranges::count(sources, UnnamedSourceOf(birth_), &office::OfficeSource::name), 0);
 }
 
-TEST_F(NamedSource, RestoresAFatherThatItHasRemovedThoughItsFormerSourceHasMissedBoth) {
+TEST_F(NamedSource, NamesAFatherAfterItHasRemovedOneThoughItsFormerSourceHasMissedThat) {
   const auto with_father = [&](const char* name) { return birth_.With({{"father_family_name", name}}); };
   Export(with_father("First"), "valid", heading_);
   Run(with_father("Second"));
-  for (const char* name : {"", "Second"}) {
+  for (const char* name : {"", "Third"}) {
     Run(with_father(name), "valid", TakingOver(with_father("First")));
     EXPECT_EQ(Value(birth_, "father_family_name"), name);
   }

@@ -312,6 +312,16 @@ test('a desk does not say that no wallet came, after one has taken the offer and
   await checkAccess(desk);
 });
 
+test('an offer outlasts a jump of the wall clock', async () => {
+  const front = await startFront(join(dirname(registrar), 'wallet.token'), [], clockAhead(0));
+  const profile = join(dirname(registrar), 'jumping-front.toml');
+  writeFileSync(profile, readFileSync(registrar, 'utf8').replace(fronts[THA].url, front.url));
+  const offered = await start(['records', 'offer', KAN, '--profile', profile]);
+  clockAhead(3600);
+  await new Wallet().receive(offered.url, offered.tx_code, { issuedAt: new Date(Date.now() + 3600_000) });
+  assert.equal((await offered.end).issued, true);
+});
+
 test('a desk signs status lists anew before verifiers find them too old', async () => {
   const signedAt = async () => JSON.parse(Buffer.from((await (await fetch(`${web}/statuslists/0`)).text()).split('.')[1], 'base64url')).iat;
   office('signer', 'lists');

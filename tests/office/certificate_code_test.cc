@@ -57,12 +57,13 @@ TEST(CertificateCode, IsReadFromAPoorCopyThatLiesAtAnAngle) {
   }
 }
 
-TEST(CertificateCode, IsReadFromThePdfFile) {
+TEST(CertificateCode, IsReadFromThePdfFileAlsoIfItIsPrintedOnUsLetterPaper) {
   const TemporaryFolder folder;
   Templates templates;
   const auto record = SampleMarriage();
   ASSERT_EQ(PrintOne(templates, PageOf(record, "th"), folder / "page.pdf"), absl::OkStatus());
-  OutputOf("pdftoppm -r 200 -png -singlefile " + folder / "page.pdf" + " " + folder / "page");
+  // Eleven inches, less a printer's margin of a quarter.
+  OutputOf("pdftoppm -r 200 -H 2150 -png -singlefile " + folder / "page.pdf" + " " + folder / "page");
   EXPECT_EQ(ReadCode(folder / "page.png"), LongCode());
 }
 

@@ -97,6 +97,7 @@ TEST_F(CertificateTemplate, MistakesAreNamed) {
   EXPECT_THAT(OfficeText(Replaced(svg, "{sex}", "{gender}")),
               AllOf(HasSubstr("birth.en.svg"), HasSubstr("{gender}")));
   EXPECT_THAT(OfficeText(Replaced(svg, "id=\"code\"", "id=\"cod\"")), HasSubstr("id=\"code\""));
+  EXPECT_THAT(OfficeText(Replaced(svg, "{sex}", std::string(9000, 'a'))), HasSubstr("divide it"));
   EXPECT_THAT(OfficeText("<svg><text></svg>"), HasSubstr("birth.en.svg"));
 }
 

@@ -22,10 +22,10 @@ class Served:
         self.tokens.write_text(f'# callers\n{TOKEN}\n{OTHER_TOKEN}\n')
         self.start()
 
-    def start(self):
+    def start(self, *wrapper):
         with self.log.open('a') as log:
             self.process = subprocess.Popen(
-                [BIN / 'symbolon', '--json', 'serve', '--profile', self.profile, '--token-file', self.tokens,
+                [*wrapper, BIN / 'symbolon', '--json', 'serve', '--profile', self.profile, '--token-file', self.tokens,
                  '--http', '127.0.0.1:0', '--grpc', '127.0.0.1:0', *self.more], stdout=subprocess.PIPE, stderr=log)
         said = json.loads(self.process.stdout.readline())
         assert said['ok'], said

@@ -6,9 +6,10 @@ import pathlib
 import re
 import signal
 import socket
+import subprocess
 import unittest
 
-from network import ONE_NODE, WAIT, Network, long_test, wait_until
+from network import BIN, ONE_NODE, WAIT, Network, long_test, wait_until
 from served import Served
 
 AGENCY = 'THA-DOPA'
@@ -49,6 +50,32 @@ class Stalls(unittest.TestCase):
         self.assertEqual([over_http.result()['outcome'], over_grpc.result()[0][0]['outcome']], ['OUTCOME_DONE'] * 2)
         self.assertEqual(service.process.wait(WAIT), 0)
         service.process.stdout.close()
+
+    def test_a_stop_answers_the_checks_of_files_that_wait(self):
+        paper = self.service.call('certificate', {'attestationNumber': self.attestation})['pdf']
+        border = Served(self.net.profile(AGENCY, 'verifier'), '--accept-files')
+        with concurrent.futures.ThreadPoolExecutor(6) as callers:
+            checks = [callers.submit(border.call, 'verify', {'file': paper}) for _ in range(6)]
+            next(concurrent.futures.as_completed(checks))
+            self.assertEqual(border.end(signal.SIGTERM), 0)
+        self.assertEqual([check.result()['verified'] for check in checks], [True] * 6)
+
+    def test_a_full_disk_is_named_and_is_no_reason_to_repeat_at_once(self):
+        own_mounts, service = ['unshare', '--mount', '--map-root-user'], self.service
+        if subprocess.run([*own_mounts, 'true'], check=False).returncode != 0:
+            self.skipTest('this user can mount nothing')
+        service.end()
+        # The shell stays in the folder that the small disk hides.
+        on_small_disk = 'cd "$0" && mount -t tmpfs -o size=8m tmpfs "$0" && cp -r . "$0" && exec "$@"'
+        service.start(*own_mounts, 'sh', '-c', on_small_disk, service.profile.parent)
+        beside_service = ['nsenter', '--user', '--mount', '--preserve-credentials', f'--target={service.process.pid}']
+        subprocess.run([*beside_service, 'cp', '/dev/zero', service.profile.parent], stderr=subprocess.DEVNULL, check=False)
+        status, reason, message = service.error('publish', birth(1))
+        self.assertEqual((status, reason), (503, 'disk_full'))
+        self.assertNotIn(str(self.net.folder), message)
+        doctor = subprocess.run([*beside_service, BIN / 'symbolon', '--json', 'doctor', '--profile', service.profile],
+                                capture_output=True, check=False)
+        self.assertIn('disk_full', {fault['reason'] for fault in json.loads(doctor.stdout)['faults']})
 
     @long_test
     def test_memory_stays_level_while_it_prints(self):

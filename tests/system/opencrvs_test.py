@@ -1,4 +1,5 @@
 """What OpenCRVS registers, corrects, revokes and reinstates arrives on the ledger, whatever happens in between."""
+import concurrent.futures
 import contextlib
 import datetime
 import json
@@ -205,6 +206,19 @@ class Registry(WithRegistry):
         self.assertIn(b'symbolon.v1.Publishing', sent, 'the tap does not see requests')
         looked_at = {'what was sent to the node': sent, 'the log': self.log.read_bytes(), **contents(self.net.path)}
         assert_no_leaks(PERSONAL, looked_at)
+
+    def test_a_stop_answers_the_trigger_that_waits(self):
+        self.settle()
+        with contextlib.closing(sqlite3.connect(self.registrar.with_name('records.vault'), isolation_level=None)) as other, \
+                concurrent.futures.ThreadPoolExecutor() as callers:
+            other.execute('BEGIN IMMEDIATE')
+            token = self.crvs.token(userType='user', eventId=EVENTS[0]['id'], actionId='a')
+            answer = callers.submit(post, self.url + '/trigger/events/birth/actions/REGISTER', token, {})
+            time.sleep(1)
+            self.process.terminate()
+            wait_until(lambda: not self.page(), 'the port to close')
+            other.execute('COMMIT')
+            self.assertEqual((answer.result()[0], self.process.wait()), (200, 0))
 
     def test_a_revocation_suspends_until_it_is_undone(self):
         self.registrar.write_text(self.registrar.read_text().replace('https://registry.example/status', open_web_port(self.net) + '/statuslists'))

@@ -20,7 +20,9 @@ class SharedUpgrade(State):
             CREATE FUNCTION slow() RETURNS event_trigger LANGUAGE plpgsql AS $$ BEGIN PERFORM pg_sleep({seconds})
             FROM pg_event_trigger_ddl_commands() WHERE object_identity = 'public.revoked_records'; END $$;
             CREATE EVENT TRIGGER slow ON ddl_command_end EXECUTE FUNCTION slow();
-            ALTER ROLE symbolon SET statement_timeout = '3s'""")
+            ALTER ROLE symbolon SET statement_timeout = '3s';
+            DO $$ BEGIN IF current_setting('transaction_timeout', true) IS NOT NULL THEN -- from PostgreSQL 17 on
+              ALTER ROLE symbolon SET transaction_timeout = '3s'; END IF; END $$""")
         return self.enterContext(start('records', 'show', 'B-1', '--profile', self.profile, env=env))
 
     def assert_completes(self, seconds):

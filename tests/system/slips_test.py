@@ -40,6 +40,7 @@ class OneNode(unittest.TestCase):
         self.assertEqual(symbolon(*job, '--since', report).json['error']['reason'], 'failed_audit')
         net.must(*job)
         self.assertEqual({file.read_bytes() for file in net.folder.glob('last.kept-*.json')}, {sound, failed})
+        self.assertIn('would be overwritten', symbolon(*job, '--since', report, '--prometheus', f'{net.folder}/./last.json').out)
 
     def test_no_look_up_is_answered_without_the_journal_on_the_disk(self):
         net = self.net
@@ -112,13 +113,15 @@ class SeveralNodes(unittest.TestCase):
 
         def propose(address):
             return symbolon('member', 'propose', 'address', f'{PHL}-1', address, '--out', proposal, *operator)
-        self.assertIn(f'{THA}-1 already has', propose(nodes[THA]['address']).json['error']['message'])
+        for host in ('127.0.0.1', 'localhost', '[::ffff:127.0.0.1]'):
+            taken = nodes[THA]['address'].replace('127.0.0.1', host)
+            self.assertIn(f'{THA}-1 already has', propose(taken).json['error']['message'])
         self.assertEqual(propose('127.0.0.1:4101').code, 0)
         for steward in net.path.glob('*/steward/steward.toml'):
             net.must('member', 'sign', proposal, '--yes', '--steward', steward)
-        net.kill(UNHCR)
-        wait_until(lambda: net.status(THA)['voters_reachable'] == 2, 'the voter to be missed')
+        os.kill(*net.pids(UNHCR), signal.SIGSTOP)
         self.assertEqual(symbolon('member', 'submit', proposal, *operator).json['error']['reason'], 'no_quorum')
+        net.kill(UNHCR)
         self.assertIn(f'Bring back {UNHCR}-1', propose('127.0.0.1:4102').json['error']['message'])
         publish(net, 1)
 

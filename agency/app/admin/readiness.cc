@@ -103,6 +103,8 @@ Fault FaultOfOffice(const ClientProfile& profile, const absl::Status& error) {
   const auto* const known = std::ranges::find(kKnownFaults, reason, &KnownFault::reason);
   if (known != std::end(kKnownFaults))
     return {known->topic, {known->stops_acts, what, known->remedy, reason}};
+  if (profile.vault_url.empty() && absl::IsUnavailable(error) && reason.empty())
+    return {"database", {true, what, "Let the other program finish, or end it", "turn_held"}};
   const std::string remedy =
       profile.vault_url.empty()
           ? "Give its passphrase, or bring back its key file. If it is lost or "

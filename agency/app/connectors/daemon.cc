@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdlib>
 #include <map>
 #include <thread>
 #include <utility>
@@ -64,6 +65,8 @@ class ConnectorDaemon {
       std::this_thread::sleep_for(pause);
     }
   }
+
+  void StopListening() { server_.reset(); }
 
  private:
   // The status page shows when a part waits, such as for a person who is publishing something else.
@@ -231,10 +234,15 @@ class ConnectorDaemon {
 }  // namespace
 
 absl::Status RunConnectors(Application& application, const office::OfficeSettings& settings,
-                           const std::string& office_code, const ConnectorOutput& output) {
+                           const std::string& office_code, const ConnectorOutput& output,
+                           const std::function<void()>& wait_for_stop) {
   ConnectorDaemon daemon(application, settings, office_code, output);
   RETURN_IF_ERROR(daemon.Start());
-  daemon.WorkForEver();
+  // The work is not awaited, because a large table may take minutes.
+  std::thread(&ConnectorDaemon::WorkForEver, &daemon).detach();
+  wait_for_stop();
+  daemon.StopListening();
+  std::quick_exit(0);
 }
 
 }  // namespace symbolon::app

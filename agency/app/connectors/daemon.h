@@ -22,8 +22,10 @@ struct ConnectorOutput {
 };
 
 // Runs the configured connectors for the given office, and returns only if they cannot start. Call Application::Unlock
-// first. The process may be killed at any moment, because the next start finishes interrupted work.
+// first. When `wait_for_stop` returns, it answers the calls that it has accepted, and ends the process. The process may also be
+// killed at any moment, because the next start finishes interrupted work.
 absl::Status RunConnectors(Application& application, const office::OfficeSettings& settings,
-                           const std::string& office_code, const ConnectorOutput& output);
+                           const std::string& office_code, const ConnectorOutput& output,
+                           const std::function<void()>& wait_for_stop);
 
 }  // namespace symbolon::app

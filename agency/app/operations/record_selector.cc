@@ -71,12 +71,16 @@ absl::StatusOr<std::vector<Selected>> FindMatching(Context& context, const Recor
   RETURN_IF_ERROR(context.OpenVault());
   office::Vault& vault = context.vault();
   std::vector<Selected> all;
+  std::set<AttestationNumber> attestations;
+  std::set<RecordId> ids_given;
   for (const AttestationNumber attestation : choice.attestation) {
+    if (!attestations.insert(attestation).second) continue;
     ASSIGN_OR_RETURN(const std::optional<RecordId> id, vault.records().ByAttestation(attestation));
     ASSIGN_OR_RETURN(const bool is_there, AddFound(vault, id.value_or(RecordId()), choice.type, all));
     if (!is_there) return NoRecordWith(vault, attestation, id, choice.type);
   }
   for (const RecordId id : choice.id) {
+    if (!ids_given.insert(id).second) continue;
     ASSIGN_OR_RETURN(const bool is_there, AddFound(vault, id, choice.type, all));
     if (!is_there)
       return absl::NotFoundError(

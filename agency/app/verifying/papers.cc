@@ -165,6 +165,9 @@ absl::StatusOr<VerifyPaper::Reply> VerifyPaper::Run(Context& context) const {
 }
 
 absl::StatusOr<VerifyParty::Reply> VerifyParty::Run(Context& context) const {
+  constexpr size_t kMostPapers = 5000;
+  if (papers.size() > kMostPapers)
+    return absl::InvalidArgumentError(fmt::format("one check takes at most {} papers", kMostPapers));
   ASSIGN_OR_RETURN(CheckOptions options, ChipOptionsOf(context, *this));
   if (!check_id.empty())
     options.known_tags =

@@ -137,9 +137,9 @@ absl::Status KeepFormerReport(const Console& console, const Audited& audit, cons
   constexpr size_t kLargestReport = size_t{1} << 30, kDigitsOfName = 8;
   if (!files::FileExists(file)) return absl::OkStatus();
   ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(file, kLargestReport));
+  if (text.empty()) return absl::OkStatus();
   const Json former = ParseJson(text);
-  if (!former.is_object()) return absl::OkStatus();
-  if (audit.Agrees() && former.value("ok", Json()) == true &&
+  if (audit.Agrees() && former.is_object() && former.value("ok", Json()) == true &&
       former.value("entries", Json()) <= Json(audit.report.entries))
     return absl::OkStatus();
   const std::string kept = Path(file).replace_extension(
@@ -192,12 +192,30 @@ absl::StatusOr<Audited> AuditWithMetrics(const Console& console, const AuditOpti
   return audit;
 }
 
+// Only the report itself is copied before it is replaced.
+absl::Status CheckOutputsSpareEvidence(const AuditOptions& o) {
+  const auto check = [](const std::string& output, std::initializer_list<std::string> heads) {
+    std::error_code missing;
+    const auto is_output = [&](const auto& head) {
+      return std::filesystem::equivalent(output, head, missing);
+    };
+    if (std::ranges::none_of(heads, is_output)) return absl::OkStatus();
+    return absl::InvalidArgumentError(output +
+                                      ": has an earlier head, and would be overwritten. Name another file");
+  };
+  const std::string head_of_state = o.request.state.empty() ? "" : o.request.state + "/head.json";
+  for (const std::string& output : {TextFileOf(o.report), o.metrics, o.request.resume})
+    RETURN_IF_ERROR(check(output, {o.request.since, o.report, head_of_state}));
+  return check(o.report, {head_of_state});
+}
+
 absl::StatusOr<ExitCode> Audit(const Console& console, const AuditOptions& o) {
   if (o.before != 0) return ListEarlierEntries(console, o);
   if (!o.report.empty() && TextFileOf(o.report) == o.report) {
     return absl::InvalidArgumentError(
         "--report names the file for JSON, e.g. report.json; the text is written beside it, as report.txt");
   }
+  RETURN_IF_ERROR(CheckOutputsSpareEvidence(o));
   Json statuses;
   ASSIGN_OR_RETURN(const AuditState::Ask ask, o.at ? AskAboutPast(console, o, statuses) : AuditState::Ask());
   Chronicle chronicle(o.numbers);

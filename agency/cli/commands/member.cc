@@ -2,6 +2,7 @@
 #include <fmt/ranges.h>
 
 #include <map>
+#include client / governance / new_address.h
 
 #include "api/tls.h"
 #include "app/admin/rotation.h"
@@ -146,6 +147,7 @@ absl::StatusOr<ReadyDecisions> ReadyProposal(const SubmitOptions& o) {
                         fmt::format("{}: {}; next: symbolon member sign {} --steward steward.toml", file,
                                     std::string(decision.status().message()), file));
   }
+  RETURN_IF_ERROR(CheckNewAddress(now, decoded.action));
   return ReadyDecisions{
       std::move(now), {*decision}, {ledger::DescribeChange(decoded.action, *members.registry)}};
 }

@@ -1,6 +1,7 @@
 // `symbolon office`: runs beside a registry and publishes what it registers.
 
 #include <functional>
+#include cli / stop_signals.h
 
 #include "app/connectors/daemon.h"
 #include "cli/commands/command.h"
@@ -38,12 +39,14 @@ absl::StatusOr<ExitCode> Serve(const Console& console, const ServiceOptions& o) 
                                 .retry_for_ms = kNetworkPatienceMs});
   const auto ask = [&] { return AskPassphrase(console, "vault", o.office.passphrase_file); };
   RETURN_IF_ERROR(application.Unlock(ask, /*create=*/true));
+  const sigset_t ends = BlockStopSignals();
   ASSIGN_OR_RETURN(const auto tasks,
                    StartPeriodicTasks(console, application, o.office.passphrase_file, o.backups));
   const auto to = [&](auto method) { return std::bind_front(method, &console); };
   return app::RunConnectors(application, settings, o.office.for_office,
                             {to(&Console::Good), to(&Console::Doubtful), to(&Console::Bad),
-                             to(&Console::Note), to(&Console::Error), to(&Console::Object)});
+                             to(&Console::Note), to(&Console::Error), to(&Console::Object)},
+                            [&] { ServeUntil(ends); });
 }
 
 }  // namespace

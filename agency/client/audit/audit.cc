@@ -309,6 +309,9 @@ absl::StatusOr<Bytes> HeadIn(const std::string& file) {
   ASSIGN_OR_RETURN(Bytes bytes, files::ReadWholeFile(file, kMaxHeadFile));
   if (!bytes.starts_with('{')) return bytes;
   const Json json = ParseJson(bytes);
+  if (json.is_discarded())
+    return absl::InvalidArgumentError(
+        fmt::format("{}: is no JSON of at most {} values", file, kMaxJsonValues));
   const Json head = json.is_object() ? json.value("head", Json()) : Json();
   if (head.is_string()) return FromBase64(head.get_ref<const std::string&>());
   return absl::InvalidArgumentError(file + ": has no field head: it says nothing about an earlier ledger");

@@ -30,7 +30,7 @@ absl::StatusOr<Proposed> Propose(const MembersNow& now, ledger::Action action, c
     return absl::FailedPreconditionError(
         fmt::format("this cannot be decided: {}", WhyNot(members, action, verdict)));
   }
-  RETURN_IF_ERROR(CheckNewAddress(*now.client, members, action));
+  RETURN_IF_ERROR(CheckNewAddress(now, action));
   // An agency has one vote.
   if (const auto* add = std::get_if<ledger::AddNode>(&action);
       add && add->node.kind == ledger::NodeKind::kVoter) {

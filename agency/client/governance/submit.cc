@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "base/status_macros.h"
-#include "client/governance/new_address.h"
 #include "client/nodes/patience.h"
 #include "client/nodes/receipt_check.h"
 #include "client/profile/profile.h"
@@ -60,7 +59,6 @@ absl::StatusOr<DecisionResult> SubmitDecision(api::Client& client, ledger::Trust
   const auto decoded = ledger::DecodeDecision(decision);
   if (decoded.ok() && std::holds_alternative<ledger::ChangeTolerance>(decoded->proposal.action))
     RETURN_IF_ERROR(WaitForAllVoters(client, timeout_ms, on_wait));
-  if (decoded.ok()) RETURN_IF_ERROR(CheckNewAddress(client, trust.membership(), decoded->proposal.action));
   ASSIGN_OR_RETURN(const api::Submitted submitted, Submit(client, decision, timeout_ms));
   DecisionResult result;
   const auto followed = FollowMembers(client, trust);

@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <set>
 
 #include "base/status_macros.h"
 #include "client/holders/described_person.h"
@@ -46,8 +47,9 @@ absl::StatusOr<LookupWish> WishFor(const std::string& type, const std::vector<st
 }
 
 void SetIssuers(const std::vector<std::string>& issuers, LookupWish& wish) {
+  std::set<std::string_view> seen;
   for (const std::string& issuer : issuers) {
-    if (std::ranges::count(wish.issuers, issuer) == 0) wish.issuers.push_back(issuer);
+    if (seen.insert(issuer).second) wish.issuers.push_back(issuer);
   }
 }
 

@@ -338,6 +338,11 @@ absl::Status CheckTexts(const SvgNode& node, const identity::RecordType& type) {
   if (node.name == "text") {
     std::string all;
     CollectText(node, all);
+    // Pango's time grows with the square of a text's length.
+    constexpr size_t kLongestText = 8 << 10;
+    if (all.size() > kLongestText)
+      return absl::InvalidArgumentError(
+          fmt::format("a <text> has more than {} bytes: divide it", kLongestText));
     return CheckPlaceholders(all, type);
   }
   for (const SvgNode& child : node.children) RETURN_IF_ERROR(CheckTexts(child, type));

@@ -19,7 +19,7 @@ constexpr double kValueColumn = 70;
 constexpr double kEnglishColumn = 135;
 constexpr double kGap = 4;
 constexpr double kCodeSide = 66;  // room for 1,540 characters
-constexpr double kCodeTop = 215;
+constexpr double kCodeTop = 206;  // The largest code then ends within the printable part of US Letter paper.
 constexpr double kBesideCode = 92;
 constexpr double kAddressCodeSide = 23;  // room for 106 characters
 constexpr double kEmblemSide = 22;
@@ -146,7 +146,7 @@ class MasterPageWriter {
   void Sections() {
     const double row_height = is_english_ ? 6.2 : 7.2;
     double y = is_english_ ? 55 : 58;
-    out_ += "<g data-rows=\"\" data-bottom=\"211\">\n";
+    out_ += fmt::format("<g data-rows=\"\" data-bottom=\"{}\">\n", kCodeTop - kGap);
     for (const identity::CertificateSection& section : identity::SectionsOf(type_)) {
       out_ += fmt::format("<g data-rows=\"\" transform=\"translate(0 {:.1f})\">\n", y);
       Heading(section.heading);
@@ -255,7 +255,7 @@ class MasterPageWriter {
       if (is_english_) return;
       row(4, [&] { Text(kBesideCode, 0, room, EnglishWord(key), Sans(2.1), /*is_latin=*/true); });
     };
-    out_ += "<g data-rows=\"\" data-bottom=\"280\">\n";
+    out_ += fmt::format("<g data-rows=\"\" data-bottom=\"{}\">\n", kCodeTop + kCodeSide - 1);
     if (IsEvisa(type_)) {
       row(4.4, [&] { Text(kBesideCode, 0, width, "{officer}", " font-size=\"3.4\""); });
       row(7, [&] { Text(kBesideCode, 0, width, "{officer_title}", Sans(2.8)); });

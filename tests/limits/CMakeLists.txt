@@ -1,0 +1,10 @@
+# Worst cases for every route, call and reader of files. Debian installs grpcio only for its own Python.
+set(python ${CMAKE_SOURCE_DIR}/tests/system/own_ports /usr/bin/python3)
+set(environment PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/system:${CMAKE_SOURCE_DIR}/tests/service)
+foreach(name calls files)
+  set(script ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
+  symbolon_process_test(limits.${name} FILE ${script} ENVIRONMENT ${environment} COMMAND ${python} ${script})
+  symbolon_long_test(limits limits.${name} ${python} ${script})
+  set_property(TEST long.limits.${name} APPEND PROPERTY ENVIRONMENT ${environment})
+  symbolon_shortcuts(long.limits.${name})
+endforeach()
