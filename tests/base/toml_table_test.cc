@@ -56,5 +56,16 @@ TEST(TomlTable, DeepOrHugeFilesAreRefusedNotRecursedInto) {
                   .ok());
 }
 
+TEST(TomlTable, ALongListNeedsSeveralLines) {
+  const auto list = [](const std::string& item) {
+    std::string text = "a = [";
+    for (int i = 0; i < 6000; ++i) text += item;
+    return text + "]";
+  };
+  EXPECT_TRUE(TomlTable::Parse(list("'a',\n"), "f").ok());
+  EXPECT_EQ(TomlTable::Parse(list("'a',"), "f").status().message(),
+            "f, line 1: has too many values; give each a line of its own");
+}
+
 }  // namespace
 }  // namespace symbolon

@@ -80,11 +80,12 @@ class Calls(cost.CostTest):
         number = next(self.numbers)
         born = datetime.date(2024, 1, 2) - datetime.timedelta(number)
         birth = BIRTH | {'registration_number': f'B{number}', 'birth_date': str(born), 'personal_number': f'9876{number}'}
-        made = self.service.call('publish', {'record': {'type': 'birth', 'attributes': birth}, 'certificate': {'withoutPdf': True}})
+        record = {'type': 'birth', 'attributes': birth}
+        made = self.service.call('publish', {'record': record, 'certificate': {'withoutPdf': True}})
         attestation = int(made['attestationNumber'])
-        return {'attestation_number': attestation, 'attestation': attestation, 'code': made['code'], 'attributes': birth, 'type': 'birth',
-                'record_type': 'birth', 'record': None, 'papers': None, 'language': 'en', 'issuers': AGENCY, 'purpose': 'registration',
-                'notice': 1, 'request': 1, 'case_id': 1, 'id': 'a'}
+        return {'attestation_number': attestation, 'attestation': attestation, 'code': made['code'], 'attributes': birth,
+                'type': 'birth', 'record_type': 'birth', 'record': None, 'papers': None, 'language': 'en', 'issuers': AGENCY,
+                'purpose': 'registration', 'notice': 1, 'request': 1, 'case_id': 1, 'id': 1}
 
     def start(self, *arguments):
         process = self.enterContext(subprocess.Popen([BIN / 'symbolon', '--json', *arguments], stdout=subprocess.PIPE,
@@ -98,7 +99,8 @@ class Calls(cost.CostTest):
         self.judge(path, cases, lambda body: cost.of_call(pid, lambda: outcome_of(*fetch(address, path, body, token))))
 
     def judge_paths(self, pid, address, prefix):
-        self.judge(prefix, in_paths(prefix), lambda path: cost.of_call(pid, lambda: outcome_of(*fetch(address, path, None, TOKEN))))
+        self.judge(prefix, in_paths(prefix),
+                   lambda path: cost.of_call(pid, lambda: outcome_of(*fetch(address, path, None, TOKEN))))
 
     def judge_rpc(self, pid, channel, method, usual, metadata=()):
         send = channel.stream_stream(f'/{method.containing_service.full_name}/{method.name}')
@@ -108,18 +110,14 @@ class Calls(cost.CostTest):
                 return False, f'{len(list(send(iter([request]), metadata=metadata, timeout=WAIT)))} replies', False
             except grpc.RpcError as error:
                 return True, error.details(), error.code() in (grpc.StatusCode.INTERNAL, grpc.StatusCode.UNKNOWN)
-        cases = [*cases_of_message(method.input_type, usual), ('unknown fields', lambda size: {f'n{i}': '' for i in range(size // 10)})]
+        cases = [*cases_of_message(method.input_type, usual),
+                 ('unknown fields', lambda size: {f'n{i}': '' for i in range(size // 10)})]
         self.judge(method.full_name, worst_cases.written_by(lambda request: schemas.encoded(method.input_type, request), cases),
                    lambda request: cost.of_call(pid, lambda: call(request)))
 
     def service_methods(self):
-        return [method for service in schemas.services(self.net.folder, ROOT / 'proto/service/service.proto') for method in service.methods]
-
-    def usual_for(self, message):
-        """An `id` is a text in some messages, and a number in others."""
-        usual = self.usual()
-        field = message.fields_by_name.get('id')
-        return usual | ({'id': 1} if field and not schemas.is_text(field) else {})
+        services = schemas.services(self.net.folder, ROOT / 'proto/service/service.proto')
+        return [method for service in services for method in service.methods]
 
     def test_the_service_over_http(self):
         routes = dict(re.findall(r'rpc (\w+)\([^{;]*\{\s*option \(post\) = "([^"]+)"', source('proto/service/service.proto')))
@@ -128,15 +126,15 @@ class Calls(cost.CostTest):
         pid, address = self.service.process.pid, self.service.url.removeprefix('http://')
         for method in (one for one in self.service_methods() if one.name in routes):
             message = method.input_type
-            cases = worst_cases.written_by(lambda request, message=message: worst_cases.json_bytes(schemas.for_json(message, request)),
-                                           cases_of_message(message, self.usual_for(message)))
+            cases = worst_cases.written_by(lambda request, of=message: worst_cases.json_bytes(schemas.for_json(of, request)),
+                                           cases_of_message(message, self.usual()))
             self.judge_route(pid, address, routes[method.name], [*cases, *worst_cases.json_shapes()])
         self.judge_paths(pid, address, '/v1/')
 
     def test_the_service_over_grpc(self):
         channel = self.enterContext(grpc.insecure_channel(self.service.grpc, [('grpc.max_receive_message_length', -1)]))
         for method in self.service_methods():
-            self.judge_rpc(self.service.process.pid, channel, method, self.usual_for(method.input_type), [('authorization', f'Bearer {TOKEN}')])
+            self.judge_rpc(self.service.process.pid, channel, method, self.usual(), [('authorization', f'Bearer {TOKEN}')])
 
     def test_the_node(self):
         address = self.net.must('member', 'list', '--profile', self.profile)['nodes'][0]['address']
@@ -159,7 +157,8 @@ class Calls(cost.CostTest):
                 self.judge_rpc(pid, next(one for one in channels if admits(one, method)), method, {})
         for prefix in ('/', '/tile/', '/tile/entries/', '/status/segment/', '/status/update/', '/statuslists/', '/clients/'):
             self.judge_paths(pid, WEB, prefix)
-        self.judge_route(pid, WEB, '/add-checkpoint', worst_cases.in_text(b'old 0\n\n' + fetch(WEB, '/checkpoint', None, '')[1].encode()))
+        checkpoint = fetch(WEB, '/checkpoint', None, '')[1].encode()
+        self.judge_route(pid, WEB, '/add-checkpoint', worst_cases.in_text(b'old 0\n\n' + checkpoint))
 
     def test_the_desk(self):
         pid, said = self.start('desk', '--profile', self.profile, '--listen=127.0.0.1:0', '--no-browser')
@@ -175,14 +174,15 @@ class Calls(cost.CostTest):
             self.judge(where, cases, lambda body: cost.of_call(pid, lambda: finish(route, body)))
         for name, full in schemas.operations().items():
             usual = {key: [value] if isinstance(full[key], list) else value for key, value in self.usual().items()
-                     if key in full and type(value) is type(full[key][0] if isinstance(full[key], list) else full[key])}
+                     if key in full and isinstance(value, type(full[key][0] if isinstance(full[key], list) else full[key]))}
             cases = [case for key, value in full.items() for case in cases_at(f'.{key}', usual | {key: usual.get(key, value)})]
             judge(name, '/api/call', worst_cases.written_by(
                 lambda request, name=name: worst_cases.json_bytes({'operation': name, 'request': request}), cases))
         code = source('agency/desk/desk.cc') + source('agency/desk/requests.cc')
         fields = dict.fromkeys(re.findall(r'asked\.value\("([\w-]+)", ""', code), 'a')
         fields |= {'language': 'en', 'record_type': 'birth', 'country': 'TH', 'attributes': BIRTH, 'about': {'a': ['a']},
-                   'command': 'ledger list', 'options': {'agency': ['a']}, 'words': ['a'], 'operation': 'records list', 'request': {}}
+                   'command': 'ledger list', 'options': {'agency': ['a']}, 'words': ['a'],
+                   'operation': 'records list', 'request': {}}
         for route in sorted(set(re.findall(r'"(/api/\w+)"', code))):
             judge(route, route, worst_cases.in_json(json.dumps(fields)))
         self.judge_paths(pid, address.netloc, '/hello/')
@@ -207,8 +207,8 @@ class Calls(cost.CostTest):
             (folder / name).write_text(text + '\n')
             os.chmod(folder / name, 0o600)
         settings = {'auth': f'{crvs.url}/auth', 'events': f'{crvs.url}/api/events', 'client_id': CLIENT, 'keep_years': 100,
-                    'time_zone': 'Asia/Bangkok',
-                    'client_secret_file': 'opencrvs.secret', 'public_key': 'opencrvs.pem', 'trigger_secret_file': 'trigger.secret'}
+                    'time_zone': 'Asia/Bangkok', 'client_secret_file': 'opencrvs.secret',
+                    'public_key': 'opencrvs.pem', 'trigger_secret_file': 'trigger.secret'}
         (folder / 'office.toml').write_bytes(worst_cases.toml_bytes({'listen': '127.0.0.1:0', 'opencrvs': settings}))
         pid, said = self.start('office', '--profile', self.profile, '--config', folder / 'office.toml')
         event = json.dumps({'id': 'a', 'eventId': 'a', 'actions': [{'type': 'a', 'declaration': {'a': 'a'}}]})

@@ -72,7 +72,8 @@ def faults_of(small, large):
     most = (SECONDS_OF_REFUSAL, MIB_OF_REFUSAL) if large.is_refused else (MOST_SECONDS, MOST_MIB)
     if large.seconds > most[0] or large.mib > most[1]:
         yield f'{"is refused for" if large.is_refused else "costs"} {large}: {large.said[-150:]!r}'
-    if small and (large.seconds > MOST_GROWTH * small.seconds + NOISE_SECONDS or large.mib > MOST_GROWTH * (max(small.mib, 0) + NOISE_MIB)):
+    if small and (large.seconds > MOST_GROWTH * small.seconds + NOISE_SECONDS
+                  or large.mib > MOST_GROWTH * (max(small.mib, 0) + NOISE_MIB)):
         yield f'grows from {small} to {large}'
 
 
@@ -96,7 +97,8 @@ class CostTest(unittest.TestCase):
             if faults := [f'{size} bytes: {fault}' for fault in faults_of(before, cost)]:
                 return faults
             # Even growth with the square of the size would leave the next size within the limits of a refusal.
-            if before and cost.seconds - before.seconds < SECONDS_OF_REFUSAL / 100 and cost.mib - before.mib < MIB_OF_REFUSAL / 100:
+            if (before and cost.seconds - before.seconds < SECONDS_OF_REFUSAL / 100
+                    and cost.mib - before.mib < MIB_OF_REFUSAL / 100):
                 break
             before = cost
         return []

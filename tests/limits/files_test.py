@@ -11,7 +11,8 @@ from network import BIN, ONE_NODE, ROOT, SAMPLES, Network
 from worst_cases import in_csv, in_json, in_text, in_toml, in_workbook, workbook_bytes
 
 AGENCY = 'network/THA-DOPA'
-REGISTRAR, VERIFIER, AUDITOR, OPERATOR = (f'--profile {AGENCY}/{role}/client.toml' for role in ('registrar', 'verifier', 'auditor', 'operator'))
+REGISTRAR, VERIFIER, AUDITOR, OPERATOR = (f'--profile {AGENCY}/{role}/client.toml'
+                                          for role in ('registrar', 'verifier', 'auditor', 'operator'))
 TABLE, MAPPING, RECORD = SAMPLES / 'births_tha.csv', SAMPLES / 'births_tha.mapping.toml', '910-2567-00002'
 LISTS, SEALS = ROOT / 'tests/fuzz/travellers', SAMPLES / 'seals'
 OFFLINE = '--offline --trust trust.json'
@@ -33,7 +34,8 @@ records backup --out backup --backup-passphrase-file passphrase {REGISTRAR}
 network prepare --agency KEN-CRS --name Kenya --issues birth --address 127.0.0.1:4100 --out kenya
 client request --agency THA-DOPA --name post --role verifier --genesis network/genesis --out post'''
 
-# The ordinary file, its cases, and a command in which FILE stands for a case. That lies beside the ordinary file, unless it is a sample.
+# The ordinary file, its cases, and a command in which FILE stands for a case.
+# That lies beside the ordinary file, unless it is a sample.
 READERS = [
     (TABLE, in_csv, f'publish FILE --mapping {MAPPING} --check {REGISTRAR}'),
     (TABLE, in_workbook, f'publish FILE --mapping {MAPPING} --check {REGISTRAR}'),

@@ -1,4 +1,4 @@
-"""Derives an ordinary request from the schema of each call: the .proto files, and the TypeScript types of the desk's operations."""
+"""Derives an ordinary request from the schema of each call: the .proto files, and the types of the desk's operations."""
 import base64
 import re
 import subprocess
@@ -28,12 +28,13 @@ def is_text(field):
 
 
 def requests_of(message, usual):
-    """(field, request) for each text and list of the message, at any depth. The request also has the fields that `usual` names."""
+    """(field, request) for each text and list of the message, at any depth. It also has the fields that `usual` names."""
     def value_of(field, inner=None):
         if is_map(field):
             return usual.get(field.name, {'a': 'a'})
         one = inner if inner is not None else base_of(field.message_type) if field.message_type else 'a' if is_text(field) else 0
-        one = usual.get(field.name, one) if field.message_type is None else one
+        if field.message_type is None and isinstance(usual.get(field.name), type(one)):
+            one = usual[field.name]
         return [one] if field.label == FieldDescriptor.LABEL_REPEATED else one
 
     def base_of(of):

@@ -104,7 +104,8 @@ def in_rows(seed):
     for name, unit in UNITS.items():
         yield f'heading {name}', lambda size, unit=unit: [header + [text_of(unit, size)], *(one + ['a'] for one in [row, *rest])]
         # No limit on one cell refuses these, which are a little longer than any value.
-        yield f'all cells {name}', lambda size, unit=unit: [header] + [[text_of(unit, 300)] * len(row)] * (size // 300 // len(row) + 1)
+        yield f'all cells {name}', lambda size, unit=unit: (
+            [header] + [[text_of(unit, 300)] * len(row)] * (size // 300 // len(row) + 1))
         for at, heading in enumerate(header):
             yield f'{heading} {name}', lambda size, unit=unit, at=at: [header, with_cell(row, at, text_of(unit, size)), *rest]
     yield 'many columns', lambda size: [header + [f'c{i}' for i in range(size // 10)], row + ['a'] * (size // 10)]
@@ -126,7 +127,8 @@ def in_csv(seed):
 def workbook_bytes(rows):
     """All texts are shared."""
     texts = {}
-    cells = ''.join('<row>' + ''.join(f'<c t="s"><v>{texts.setdefault(cell, len(texts))}</v></c>' for cell in row) + '</row>' for row in rows)
+    cells = ''.join('<row>' + ''.join(f'<c t="s"><v>{texts.setdefault(cell, len(texts))}</v></c>' for cell in row) + '</row>'
+                    for row in rows)
 
     def relations(**targets):
         links = ''.join(f'<Relationship Id="{kind}" Type="/{kind}" Target="{target}"/>' for kind, target in targets.items())

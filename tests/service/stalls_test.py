@@ -16,8 +16,8 @@ AGENCY = 'THA-DOPA'
 
 
 def birth(number, name='Aya'):
-    attributes = {'registration_number': f'B{number}', 'registration_date': '2024-05-06', 'family_name': 'Kouassi', 'given_name': name,
-                  'sex': 'F', 'birth_date': f'{1950 + number}-01-02'}
+    attributes = {'registration_number': f'B{number}', 'registration_date': '2024-05-06', 'family_name': 'Kouassi',
+                  'given_name': name, 'sex': 'F', 'birth_date': f'{1950 + number}-01-02'}
     return {'record': {'type': 'birth', 'attributes': attributes}, 'certificate': {'withoutPdf': True}}
 
 

@@ -155,7 +155,8 @@ class Founding(unittest.TestCase):
                          [1, 1, 3, []])
         for state in states:
             wait_until(lambda s=state: s.symbolon('node', 'status', *s.profile('operator')).json.get('head_size'), 'a final head')
-        self.assertIn('first_decision', [fault['reason'] for fault in tha.symbolon('doctor', *tha.profile('operator')).json['faults']])
+        faults = tha.symbolon('doctor', *tha.profile('operator')).json['faults']
+        self.assertIn('first_decision', [fault['reason'] for fault in faults])
         signed = [state.sign(state.net / f'{state.id}.first.proposal') for state in (bgd, phl, vnm)]
         self.assertIn('leave', str([said for _, said in signed]))
         copies = [tha.receive(copy) for copy, _ in signed]

@@ -44,12 +44,14 @@ class OneNode(unittest.TestCase):
 
     def test_no_look_up_is_answered_without_the_journal_on_the_disk(self):
         net = self.net
-        net.must('member', 'lookup-keys', '--profile', net.profile(THA, 'registrar'), '--steward', net.path / THA / 'steward/steward.toml',
+        net.must('member', 'lookup-keys', '--profile', net.profile(THA, 'registrar'),
+                 '--steward', net.path / THA / 'steward/steward.toml',
                  '--add', 'birth:no_place', '--budget', f'{THA}:birth:no_place:registration:100')
 
         def ask():
-            return symbolon('lookup', '--profile', net.profile(THA, 'verifier'), '--issuer', THA, '--type', 'birth', '--by', 'no_place',
-                            '--purpose', 'registration', 'family_name=Nobody', 'given_name=Known', 'birth_date=2023-01-02', 'sex=F').code
+            return symbolon('lookup', '--profile', net.profile(THA, 'verifier'), '--issuer', THA, '--type', 'birth',
+                            '--by', 'no_place', '--purpose', 'registration',
+                            'family_name=Nobody', 'given_name=Known', 'birth_date=2023-01-02', 'sex=F').code
         self.assertEqual(ask(), 1)
         journal, = (net.path / THA / 'node/data/journal').iterdir()
         journal.rename(net.folder / 'rotated')
@@ -83,7 +85,8 @@ class OneNode(unittest.TestCase):
             reader.execute('COMMIT')
             (net.folder / 'passphrase').write_text('these words protect nothing')
             before = log.stat().st_size
-            backup = net.records(THA, 'backup', '--out', net.folder / 'backup', '--backup-passphrase-file', net.folder / 'passphrase')
+            backup = net.records(THA, 'backup', '--out', net.folder / 'backup',
+                                 '--backup-passphrase-file', net.folder / 'passphrase')
             self.assertEqual(backup.code, 0, backup.err)
             self.assertNotIn(first_frame, log.read_bytes())
             self.assertLess(log.stat().st_size, before)
@@ -130,7 +133,8 @@ class SeveralNodes(unittest.TestCase):
         config, old = net.path / PHL / 'node/node.toml', net.status(THA)['peers']
         decide(net.path, 'address', f'{PHL}-1', '127.0.0.1:4101')
         net.kill(PHL)
-        config.write_text(config.read_text().replace(next(peer['address'] for peer in old if peer['agency'] == PHL), '127.0.0.1:4101'))
+        address = next(peer['address'] for peer in old if peer['agency'] == PHL)
+        config.write_text(config.read_text().replace(address, '127.0.0.1:4101'))
         net.must('network', 'up', net.path)
 
     def test_the_status_counts_a_voter_whose_removal_waits(self):
@@ -141,7 +145,8 @@ class SeveralNodes(unittest.TestCase):
         net.must('member', 'propose', 'remove', f'{PHL}-1', '--out', proposal, *operator)
         for steward in net.path.glob('*/steward/steward.toml'):
             net.must('member', 'sign', proposal, '--yes', '--steward', steward)
-        wait_until(lambda: symbolon('member', 'submit', proposal, '--timeout', 1, *operator) and net.status(THA)['change_under_way'], 'the decision')
+        wait_until(lambda: symbolon('member', 'submit', proposal, '--timeout', 1, *operator)
+                   and net.status(THA)['change_under_way'], 'the decision')
         status = net.status(THA)
         self.assertEqual((status['voters'], status['voters_reachable'], status['failures_tolerable']), (3, 2, 0))
 

@@ -1,5 +1,7 @@
 #include "app/verifying/papers.h"
 
+#include <fmt/format.h>
+
 #include <utility>
 
 #include "app/verifying/checking.h"

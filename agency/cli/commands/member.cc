@@ -2,7 +2,6 @@
 #include <fmt/ranges.h>
 
 #include <map>
-#include client / governance / new_address.h
 
 #include "api/tls.h"
 #include "app/admin/rotation.h"
@@ -18,6 +17,7 @@
 #include "client/governance/admission.h"
 #include "client/governance/agency_change.h"
 #include "client/governance/lookup_keys.h"
+#include "client/governance/new_address.h"
 #include "client/governance/proposal_file.h"
 #include "client/governance/propose.h"
 #include "client/governance/renew_key.h"

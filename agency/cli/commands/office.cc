@@ -1,12 +1,12 @@
 // `symbolon office`: runs beside a registry and publishes what it registers.
 
 #include <functional>
-#include cli / stop_signals.h
 
 #include "app/connectors/daemon.h"
 #include "cli/commands/command.h"
 #include "cli/passphrase.h"
 #include "cli/periodic_tasks.h"
+#include "cli/stop_signals.h"
 
 namespace symbolon::cli {
 namespace {

@@ -1,7 +1,6 @@
 #include "client/governance/new_address.h"
 
 #include <absl/strings/ascii.h>
-#include <absl/strings/strip.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <netdb.h>
@@ -23,8 +22,7 @@ namespace {
 std::set<std::string> SpellingsOf(const std::string& address) {
   std::set<std::string> all = {absl::AsciiStrToLower(address)};
   const size_t colon = address.rfind(':');
-  const std::string_view written = std::string_view(address).substr(0, colon);
-  const std::string host(absl::StripSuffix(absl::StripPrefix(written, "["), "]"));
+  const std::string host = address.starts_with('[') ? address.substr(1, colon - 2) : address.substr(0, colon);
   addrinfo hints{};
   hints.ai_flags = AI_V4MAPPED | AI_ALL;
   hints.ai_family = AF_INET6;
