@@ -2,6 +2,7 @@
 
 #include <absl/container/flat_hash_set.h>
 #include <absl/strings/ascii.h>
+#include <absl/strings/match.h>
 
 #include <algorithm>
 
@@ -47,8 +48,6 @@ bool IsWordForNone(ByteView text) {
                                             "ILLEGIBLE",
                                             "MISSING",
                                             "REDACTED",
-                                            "REFUSED",
-                                            "DECLINED",
                                             "UNKOWN",
                                             "UNNAMED",
                                             "DECEASED",
@@ -90,12 +89,22 @@ std::optional<identity::RejectCode> DoubtOfLatinName(const identity::Record& rec
   return derived.ok() && *derived == latin ? std::nullopt : doubt;
 }
 
+// An informant may refuse to name a parent. A Latin form has no doubt of its own if the record can have its original.
+bool SaysParentIsWithheld(const identity::RecordType& type, const identity::Slot& slot, const Bytes& value) {
+  const auto is = [&](const char* word) { return absl::EqualsIgnoreCase(value, word); };
+  return (is("refused") || is("declined")) &&
+         (slot.name.starts_with("mother_") || slot.name.starts_with("father_")) &&
+         !(slot.type == identity::ValueType::kLatinName &&
+           type.slots[slot.number - 2].type == identity::ValueType::kName);
+}
+
 std::optional<identity::RejectCode> DoubtOfValue(const identity::Record& record, const identity::Slot& slot,
                                                  ByteView number) {
   using enum identity::ValueType;
   const Bytes& value = *record.values[slot.number];
   const bool is_key = slot.number == record.type->key_slot;
   if (is_key && IsMarkedCell(Bytes(number), /*is_number=*/true)) return identity::RejectCode::kMarkedRow;
+  if (SaysParentIsWithheld(*record.type, slot, value)) return identity::RejectCode::kLooksLikeNone;
   if (slot.type == kName) return DoubtOfName(value);
   if (slot.type == kLatinName) return DoubtOfLatinName(record, slot);
   if (HoldsDate(slot) && IsStandInDate(value)) return identity::RejectCode::kStandInDate;

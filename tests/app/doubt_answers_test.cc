@@ -77,6 +77,12 @@ TEST_F(DoubtAnswers, APersonCalledNullIsRegisteredAndNextYearsNullIsStillHeld) {
   EXPECT_EQ(Value(rows[1], "family_name"), rows[1].values.at("given_name"));
 }
 
+TEST_F(DoubtAnswers, AFatherWhomTheInformantRefusedToNameIsHeld) {
+  const Papers rows = {Child("REFUSED"), Child("Declined"), Child()};
+  Do(Night(rows));
+  EXPECT_EQ(Statuses(rows), "--v");
+}
+
 TEST_F(DoubtAnswers, NoneAndLeaveOutCoverLaterRowsWithTheSameText) {
   Papers rows = {Child("NULL")};
   Do(Night(rows));

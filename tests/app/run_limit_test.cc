@@ -220,7 +220,7 @@ TEST_F(RunLimit, ARecordThatStaysRevokedDoesNotCountAsReturned) {
 }
 
 TEST_F(RunLimit, AValueThatIsRefusedWhileItsRecordIsRevokedStaysRefused) {
-  const Papers differing = Each(Some(0, 1), {{"father_family_name", "Refused"}});
+  const Papers differing = Each(Some(0, 1), {{"father_family_name", "Disputed"}});
   Do(CorrectRecord{The(register_[0]), {"father_family_name=Anan"}});
   PublishTable court{Table(differing, "valid", "ruling", "Court")};
   court.skip_bad = true;

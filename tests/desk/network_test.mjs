@@ -4,10 +4,11 @@ import { request } from 'node:https';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { test } from 'node:test';
-import { checkAccess, longTest, open, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkAccess, longTest, open, startDesk, startEditedNetwork, symbolon } from './desk.mjs';
 import { checkLayout } from './layout.mjs';
 
-const network = startNetwork();
+// Two of the five voters will be away at once.
+const network = startEditedNetwork(['THA-DOPA', 'BGD-ORG', 'PHL-PSA', 'VNM-XNC', 'UNHCR-REG'], (plan) => `tolerance = 0\n${plan}`);
 const operator = network.profile('THA-DOPA', 'operator');
 const desk = await startDesk(operator);
 

@@ -14,7 +14,6 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "files/token.h"
-#include "office/vault/database/database.h"
 #include "serve/internal/call.h"
 #include "serve/internal/limits.h"
 #include "serve/internal/messages.h"
@@ -41,7 +40,7 @@ absl::Status TokenIsAway(const absl::Status& failure) {
 // No caller can help that by slowing down, or needs the vault's path.
 absl::Status DiskIsFull() {
   return WithReason(absl::UnavailableError("the vault's disk is full: tell the office's administrator"),
-                    office::kDiskFull);
+                    "disk_full");
 }
 
 prometheus::Gauge& NewGauge(prometheus::Registry& registry, const char* name, const char* help) {
@@ -249,7 +248,7 @@ absl::Status Methods::Answer(const Method& method, const Caller& caller, Message
   absl::Status status = TakeKey(key, request);
   if (status.ok()) status = Run(method, caller, request, reply);
   if (ReasonOf(status) == files::kTokenFailed) status = TokenIsAway(status);
-  if (ReasonOf(status) == office::kDiskFull) status = DiskIsFull();
+  if (ReasonOf(status) == "disk_full") status = DiskIsFull();
   calls_.Add({{"method", method.name}, {"code", absl::StatusCodeToString(status.code())}}).Increment();
   seconds_
       .Add({{"method", method.name}},
