@@ -442,6 +442,16 @@ TEST_F(HeldTables, ADuplicateThatWasSuspendedProvisionallyStillGivesItsSurvivorA
   EXPECT_EQ(std::ranges::count(Do(ListCases()).cases, "duplicate_ended", &ShownCase::reason), 1);
 }
 
+TEST_F(HeldTables, AWrongTableAlsoFreesTheSurvivorOfADuplicateThatItHasSuspended) {
+  const Papers duplicate = Renumbered(Part(0, 1));
+  Do(Night(duplicate));
+  Drop(Night(duplicate, "s"));
+  Do(RevokeDuplicates{{{.attestation = {AttestationOf(duplicate[0])}}, true}, AttestationOf(register_[0])});
+  ASSERT_EQ(Status(register_[0]), "suspended");
+  Answer("discard");
+  EXPECT_EQ(Status(register_[0]), "valid");
+}
+
 TEST_F(HeldTables, AnEntryThatAWatchedFolderRestoresOpensACase) {
   Drop(Night(Part(0, 1), "r"));
   Answer("apply");

@@ -146,7 +146,7 @@ def change_nodes(t):
     t.must('network up network')
     decide(t, f'add-node --request {made["request"]} --kind learner', 'add-learner')
     name = made['name']
-    for what in (f'promote {name}', f'demote {UNHCR}-1', f'remove {name}', f'address {name} {t.addresses[9]}'):
+    for what in (f'promote {name}', f'demote {UNHCR}-1', f'remove {name}', f'address {name} {t.addresses[7]}'):
         propose(t, what, what.split()[0])
     sign(t, 'remove', [THA])  # it waits for the second steward
     t.wrote('proposal', 'proposals/remove')

@@ -16,7 +16,11 @@ const [tokens, clock] = [join(folder, 'tokens'), join(folder, 'clock')];
 const [OFFICE, POST] = ['o'.repeat(16), 'p'.repeat(16)];
 writeFileSync(tokens, `${OFFICE}\n${POST}\n`);
 writeFileSync(clock, BigInt64Array.of(0n));
-const env = { LD_PRELOAD: join(process.env.SYMBOLON_BIN, '..', 'lib', 'libwall_clock.so'), SYMBOLON_TEST_WALL_CLOCK: clock };
+const env = {
+  LD_PRELOAD: join(process.env.SYMBOLON_BIN, '..', 'lib', 'libwall_clock.so'),
+  SYMBOLON_TEST_WALL_CLOCK: clock,
+  SYMBOLON_TEST_MACHINE_SLEEPS: '1',
+};
 const { url } = await startFront(tokens, ['--rate', '10', '--sessions', '3', '--language', 'en,th'], env);
 const newId = () => randomBytes(16).toString('base64url');
 

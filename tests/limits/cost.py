@@ -29,6 +29,7 @@ class Cost:
     is_refused: bool
     said: str
     has_failed: bool = False  # It has crashed, or has no clear error.
+    usual_seconds: float = 0  # A command needs these for an ordinary file, such as to start or to derive a key.
 
     def __str__(self):
         return f'{self.seconds:.2f} s and {self.mib:.0f} MiB'
@@ -70,7 +71,7 @@ def faults_of(small, large):
     if large.has_failed or 'error in this program' in large.said:
         yield f'fails: {large.said[-300:]!r}'
     most = (SECONDS_OF_REFUSAL, MIB_OF_REFUSAL) if large.is_refused else (MOST_SECONDS, MOST_MIB)
-    if large.seconds > most[0] or large.mib > most[1]:
+    if large.seconds - large.usual_seconds > most[0] or large.mib > most[1]:
         yield f'{"is refused for" if large.is_refused else "costs"} {large}: {large.said[-150:]!r}'
     if small and (large.seconds > MOST_GROWTH * small.seconds + NOISE_SECONDS
                   or large.mib > MOST_GROWTH * (max(small.mib, 0) + NOISE_MIB)):

@@ -126,9 +126,10 @@ class Files(cost.CostTest):
 
         def measure(contents):
             code, said, seconds, mib = run(contents)
-            # A table that gets a question, or whose rows are refused one by one, has been read like one that is taken.
-            is_refused = code in (2, 5) and len(said) < 1000 and '--answer' not in said
-            return cost.Cost(seconds, mib - usual_mib, is_refused and seconds > usual_seconds, said, code not in range(6))
+            # A file has been read like one that is taken if it gets a question, if its rows are refused one by one, or
+            # if its pages have no code.
+            is_refused = code in (2, 5) and len(said) < 1000 and '--answer' not in said and 'no QR code' not in said
+            return cost.Cost(seconds, mib - usual_mib, is_refused, said, code not in range(6), usual_seconds)
         command = ' '.join(word for word in line.split() if '/' not in word)
         self.judge(f'{command} ({pathlib.Path(ordinary.name).with_suffix(suffix)})', cases_of(seed), measure)
         file.write_bytes(seed)

@@ -6,6 +6,7 @@ import os
 import signal
 import sqlite3
 import subprocess
+import time
 import unittest
 
 from network import BIN, FOUR_NODES, ONE_NODE, THREE_NODES, WAIT, Network, decide, symbolon, wait_until, write_births
@@ -141,7 +142,8 @@ class SeveralNodes(unittest.TestCase):
         net = self.enterContext(Network(THREE_NODES))
         operator, proposal = ('--profile', net.profile(THA, 'operator')), net.folder / 'removal.proposal'
         net.kill(UNHCR)
-        wait_until(lambda: net.status(THA)['voters_reachable'] == 2, 'the voter to be missed')
+        publish(net, 1)
+        time.sleep(5)  # A leader counts on a voter for an election timeout after it has last heard from it.
         net.must('member', 'propose', 'remove', f'{PHL}-1', '--out', proposal, *operator)
         for steward in net.path.glob('*/steward/steward.toml'):
             net.must('member', 'sign', proposal, '--yes', '--steward', steward)

@@ -20,7 +20,7 @@ constexpr std::string_view kNeedsSegments = ",\n \"needs_segments\": true";
 
 // Refuses an unknown field, and one that occurs twice: two programs would read two networks from one file.
 absl::StatusOr<Json> ParseTrust(ByteView text) {
-  std::expected<Json, JsonFault> json = ReadJsonWithin<Json>(text);
+  std::expected<Json, JsonFault> json = ReadJsonWithin<Json>(text, {.values = kMaxJsonValues});
   if (!json && json.error().kind == JsonFault::kRepeatedName)
     return absl::InvalidArgumentError(json.error().text);
   if (!json || !json->is_object() || json->value("format", Json()) != "symbolon-trust/v1")
@@ -28,8 +28,7 @@ absl::StatusOr<Json> ParseTrust(ByteView text) {
   for (const auto& [name, value] : json->items()) {
     if (name != "format" && name != "genesis" && name != "membership" && name != "head" &&
         name != "needs_segments")
-      return absl::InvalidArgumentError(
-          fmt::format("field {}: is not a field of a trust bundle", PrintableName(name)));
+      return absl::InvalidArgumentError(fmt::format("field {:.64}: is not a field of a trust bundle", name));
   }
   return *std::move(json);
 }

@@ -17,6 +17,7 @@
 #include "office/vault/cases/run_memories.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/sources/publications.h"
+#include "office/vault/sources/survivors.h"
 #include "tables/record_rules.h"
 
 namespace symbolon::office {
@@ -184,15 +185,23 @@ absl::Status KeepPublishedValues(Vault& vault, const Case& question, const std::
 absl::Status DiscardChanges(Registrar& registrar, Vault& vault, const Case& question) {
   ASSIGN_OR_RETURN(const RunMemory memory, MemoryOfQuestion(vault, question));
   StatusChanges statuses;
-  std::set<RecordId> ids;
+  std::set<RecordId> ids, ended;
   for (const RowChange* const row : memory.InQuestion()) {
     if (row->record == kNoRecord || (!row->EndsRecord() && row->kind != RowChange::kProvisional)) continue;
     ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(row->record));
     ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault, newest));
     if (std::ranges::none_of(suspension.causes, &Cause::is_provisional)) continue;
-    statuses.changes.push_back({.id = newest, .act = Act::kReinstate, .is_provisional = true});
     ASSIGN_OR_RETURN(const RecordId live, LiveRecordOf(vault, *row));
-    if (live != kNoRecord) ids.insert(live);
+    (live != kNoRecord ? ids : ended).insert(newest);
+  }
+  // A clerk may have revoked a record as a duplicate since, and so passed its suspension on.
+  for (const RecordId id : ended) {
+    ASSIGN_OR_RETURN(const std::optional<RecordId> survivor, CurrentSurvivorOf(vault, id));
+    if (survivor) ids.insert(*survivor);
+  }
+  for (const auto* const some : {&ids, &ended}) {
+    for (const RecordId id : *some)
+      statuses.changes.push_back({.id = id, .act = Act::kReinstate, .is_provisional = true});
   }
   const Intent intent{
       .counts = {{Act::kReinstate, ids.size()}},

@@ -28,13 +28,28 @@ absl::Status TellSurvivorsOf(Vault& vault, RecordId id) {
   return survivor || !is_news ? absl::OkStatus() : OpenCasesForSurvivors(vault, id);
 }
 
+// Tells whether a survivor has this cause only because the source had suspended its duplicate provisionally.
+absl::StatusOr<bool> IsInheritedProvisionally(Vault& vault, const Cause& cause) {
+  if (!cause.duplicate) return false;
+  ASSIGN_OR_RETURN(const std::optional<RecordId> id,
+                   vault.records().ByAttestation(AttestationNumber(*cause.duplicate)));
+  if (!id) return false;
+  ASSIGN_OR_RETURN(const Suspension of_duplicate, SuspensionOf(vault, *id));
+  const Causes own = LiftableByTable(vault.log().author(), of_duplicate.causes);
+  return !own.empty() && std::ranges::all_of(own, &Cause::is_provisional);
+}
+
 // A revocation or suspension ends the provisional suspension that has stood in for it.
 absl::Status AddLifting(Vault& vault, const PlannedStatus& change, RecordId newest,
                         StatusDecisions& decisions) {
   ASSIGN_OR_RETURN(const StoredVersion stored, ReadToMakeValid(vault, newest));
   Causes lifted = LiftableByTable(vault.log().author(), stored.causes);
-  if (change.is_provisional || change.act != Act::kReinstate)
-    std::erase_if(lifted, [](const Cause& cause) { return !cause.is_provisional; });
+  if (change.is_provisional || change.act != Act::kReinstate) {
+    for (const Cause& cause : Causes(lifted)) {
+      ASSIGN_OR_RETURN(const bool is_inherited, IsInheritedProvisionally(vault, cause));
+      if (!cause.is_provisional && !(is_inherited && change.act == Act::kReinstate)) lifted.erase(cause);
+    }
+  }
   if (change.is_replaced) decisions.to_suspend.push_back({newest, {Cause::OfReplacement()}});
   AdmitLifting(stored, lifted, decisions);
   return absl::OkStatus();
