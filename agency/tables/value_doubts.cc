@@ -2,7 +2,6 @@
 
 #include <absl/container/flat_hash_set.h>
 #include <absl/strings/ascii.h>
-#include <absl/strings/match.h>
 
 #include <algorithm>
 
@@ -62,7 +61,9 @@ bool IsWordForNone(ByteView text) {
   }();
   const std::string upper = absl::AsciiStrToUpper({text.data(), text.size()});
   const bool is_crossed_out = upper.size() >= 3 && upper.find_first_not_of('X') == std::string::npos;
-  return is_crossed_out || IsProgramsNone(text) || words.contains(upper) || IsWordForUnknown(text);
+  const bool is_code_of_data_entry = text == "REFUSED";
+  return is_crossed_out || is_code_of_data_entry || IsProgramsNone(text) || words.contains(upper) ||
+         IsWordForUnknown(text);
 }
 
 std::optional<identity::RejectCode> DoubtOfName(const Bytes& name) {
@@ -89,22 +90,12 @@ std::optional<identity::RejectCode> DoubtOfLatinName(const identity::Record& rec
   return derived.ok() && *derived == latin ? std::nullopt : doubt;
 }
 
-// An informant may refuse to name a parent. A Latin form has no doubt of its own if the record can have its original.
-bool SaysParentIsWithheld(const identity::RecordType& type, const identity::Slot& slot, const Bytes& value) {
-  const auto is = [&](const char* word) { return absl::EqualsIgnoreCase(value, word); };
-  return (is("refused") || is("declined")) &&
-         (slot.name.starts_with("mother_") || slot.name.starts_with("father_")) &&
-         !(slot.type == identity::ValueType::kLatinName &&
-           type.slots[slot.number - 2].type == identity::ValueType::kName);
-}
-
 std::optional<identity::RejectCode> DoubtOfValue(const identity::Record& record, const identity::Slot& slot,
                                                  ByteView number) {
   using enum identity::ValueType;
   const Bytes& value = *record.values[slot.number];
   const bool is_key = slot.number == record.type->key_slot;
   if (is_key && IsMarkedCell(Bytes(number), /*is_number=*/true)) return identity::RejectCode::kMarkedRow;
-  if (SaysParentIsWithheld(*record.type, slot, value)) return identity::RejectCode::kLooksLikeNone;
   if (slot.type == kName) return DoubtOfName(value);
   if (slot.type == kLatinName) return DoubtOfLatinName(record, slot);
   if (HoldsDate(slot) && IsStandInDate(value)) return identity::RejectCode::kStandInDate;
