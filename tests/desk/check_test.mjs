@@ -352,7 +352,7 @@ longTest('a file that is empty or cut is not taken for a bad picture', async () 
 longTest('a browser that is too old for the reader of PDF files does not blame the file', async () => {
   const page = await open(officer.address);
   await page.locator('#code').waitFor();
-  await page.evaluate(() => delete Promise.withResolvers);
+  await page.evaluate(() => delete globalThis.ReadableStream);
   await page.setInputFiles('input[type=file]', pdf);
   assert.match(await page.locator('.verdict').innerText(), /This browser cannot open this file/);
 });

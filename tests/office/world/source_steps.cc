@@ -22,6 +22,13 @@
 namespace symbolon::world {
 namespace {
 
+// A refusal covers only the values that the clerk has seen, unless it has inherited a grave ground from its case.
+void ChangeValues(World& world, Entry& entry) {
+  ++entry.edition;
+  if (world.judge.Possibly(entry, &Fate::is_refused))
+    world.judge.Note(entry, Effect::kMaybe, [](Fate& fate) { fate.is_refused = false; });
+}
+
 bool ShareARegister(const Entry& a, const Entry& b) {
   return a.site == b.site && a.office == b.office && a.Type() == b.Type();
 }
@@ -112,7 +119,7 @@ void PublishExport(World& world) {
   const bool is_wrong = world.OneIn(10), has_statuses = world.OneIn(2);
   std::vector<std::string> statuses;
   for (Entry* const entry : entries) {
-    if (world.OneIn(wish.corrects ? 2 : 10)) ++entry->edition;
+    if (world.OneIn(wish.corrects ? 2 : 10)) ChangeValues(world, *entry);
     const char* const status =
         has_statuses
             ? world.OneOf(std::array{"valid", "valid", "suspended", "suspended", "revoked", "faulty"})
@@ -275,7 +282,10 @@ void AnswerCase(World& world) {
       const Effect effect =
           world.Do(About(drawn, "dismiss " + one.reason), app::DecideCase{one.id, "dismiss"}).effect;
       if (one.row && one.reason != "conflict" && !world.IsLive(world.entries[mark.entry]))
-        world.judge.Note(world.entries[mark.entry], effect, [](Fate& fate) { fate.is_refused = true; });
+        world.judge.Note(
+            world.entries[mark.entry],
+            mark.edition == world.entries[mark.entry].edition ? effect : std::min(effect, Effect::kMaybe),
+            [](Fate& fate) { fate.is_refused = true; });
       continue;
     }
     const ExpectedRow row(world, drawn, "valid", {.decides_valid = true, .is_by_clerk = true});
@@ -382,7 +392,7 @@ void FollowOpenCrvs(World& world, bool by_trigger) {
   Entry* const entry = world.Draw(&Entry::is_in_opencrvs);
   if (entry == nullptr) return;
   const bool is_revoked = world.OneIn(3);
-  if (world.OneIn(4)) ++entry->edition;
+  if (world.OneIn(4)) ChangeValues(world, *entry);
   const office::OpenCrvsSettings settings = ServeEvent(world, *entry, is_revoked);
   const ExpectedRow row(world, *entry, "valid", {.corrects = true, .is_of_opencrvs = true});
   Scene scene = About(*entry, fmt::format("{} revoked={:d}", entry->edition, is_revoked));
