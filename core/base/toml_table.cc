@@ -76,9 +76,9 @@ bool IsTooDeep(const std::string& text) {
   return false;
 }
 
-// The parser reads a value's whole line for each value. Returns the line at which that work passes a second's worth.
+// The parser reads a value's whole line for each value. Returns the line at which that work nears a second.
 std::optional<size_t> LineWithTooManyValues(std::string_view text) {
-  constexpr size_t kMostWork = size_t{1} << 27;
+  constexpr size_t kMostWork = size_t{1} << 26;
   size_t number = 0, work = 0;
   for (const auto line : text | std::views::split('\n')) {
     ++number;
