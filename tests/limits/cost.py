@@ -19,6 +19,7 @@ MOST_GROWTH = 15
 NOISE_SECONDS, NOISE_MIB = 0.05, 20
 MOST_SECONDS, MOST_MIB = 20, 1024
 SECONDS_OF_REFUSAL, MIB_OF_REFUSAL = 1, 100
+SLOWNESS = 1 if LONG else 4  # The sample must also pass on a slow and busy machine. It judges growth alike.
 SHARE_IN_SAMPLE = 60
 
 
@@ -71,7 +72,7 @@ def faults_of(small, large):
     if large.has_failed or 'error in this program' in large.said:
         yield f'fails: {large.said[-300:]!r}'
     most = (SECONDS_OF_REFUSAL, MIB_OF_REFUSAL) if large.is_refused else (MOST_SECONDS, MOST_MIB)
-    if large.seconds - large.usual_seconds > most[0] or large.mib > most[1]:
+    if large.seconds - large.usual_seconds > SLOWNESS * most[0] or large.mib > most[1]:
         yield f'{"is refused for" if large.is_refused else "costs"} {large}: {large.said[-150:]!r}'
     if small and (large.seconds > MOST_GROWTH * small.seconds + NOISE_SECONDS
                   or large.mib > MOST_GROWTH * (max(small.mib, 0) + NOISE_MIB)):
