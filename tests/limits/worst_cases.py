@@ -158,13 +158,13 @@ def in_text(seed):
     """For any other format: some words are filled, and some lines are repeated."""
     def some(pattern, most):
         found = list(re.finditer(pattern, seed))
-        return found[::len(found) // most + 1]
+        return enumerate(found[::len(found) // most + 1])  # Unlike their places, these numbers are the same in each run.
 
     def replaced(match, middle):
         return seed[:match.start()] + middle + seed[match.end():]
-    for word, (name, unit) in itertools.product(some(rb'\w+', 8), UNITS.items()):
-        yield f'byte {word.start()} {name}', lambda size, word=word, unit=unit: replaced(word, text_of(unit, size).encode())
-    for line in some(rb"[^\n']+['\n]+", 12):
-        yield f'line at {line.start()}', lambda size, line=line: replaced(line, line[0] * (size // len(line[0]) + 1))
+    for (number, word), (name, unit) in itertools.product(some(rb'\w+', 8), UNITS.items()):
+        yield f'word {number} {name}', lambda size, word=word, unit=unit: replaced(word, text_of(unit, size).encode())
+    for number, line in some(rb"[^\n']+['\n]+", 12):
+        yield f'line {number}', lambda size, line=line: replaced(line, line[0] * (size // len(line[0]) + 1))
     yield 'whole', lambda size: seed * (size // len(seed) + 1)
     yield 'padded', lambda size: seed + b' ' * size
