@@ -65,7 +65,7 @@ class LogQueue {
 
   absl::Mutex mutex_;
   std::deque<std::string> lines_ ABSL_GUARDED_BY(mutex_);
-  size_t bytes_ ABSL_GUARDED_BY(mutex_) = 0;  // of `lines_`, and of the line that is being written
+  size_t bytes_ ABSL_GUARDED_BY(mutex_) = 0;  // This counts `lines_`, and the line that is being written.
   uint64_t dropped_ ABSL_GUARDED_BY(mutex_) = 0;
 };
 

@@ -14,7 +14,7 @@ namespace symbolon {
 inline constexpr size_t kMaxValuesOfRequest = 100'000;
 
 struct JsonLimits {
-  size_t depth = 16;  // of objects and arrays; the outermost one has the depth 1
+  size_t depth = 16;  // Objects and arrays may nest this deep. The outermost one has the depth 1.
   size_t values = SIZE_MAX;
 };
 

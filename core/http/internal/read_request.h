@@ -132,7 +132,7 @@ class RequestReader {
   Stream& stream_;
   const size_t usual_limit_;
   const Uploads& uploads_;
-  size_t max_body_bytes_ = 0;  // of the present request
+  size_t max_body_bytes_ = 0;  // This limit applies to the present request.
   boost::beast::flat_buffer buffer_;
   std::optional<boost::beast::http::request_parser<Body>> parser_;
   boost::system::error_code error_;
