@@ -89,7 +89,10 @@ void Judge::Note(const Entry& entry, Effect effect, const Decision& decision) {
     decision(fate);
     fate.begins_anew = begins_anew || (was_there && fate.life == Life::kAbsent);
     if (fate.IsLive()) fate.paper_has_year.reset();
-    fate.is_refused &= !fate.IsLive();
+    if (fate.IsLive()) {
+      fate.refused_editions.clear();
+      fate.is_number_refused = false;
+    }
     next.insert(std::move(fate));
   }
   fates_[entry.id] = std::move(next);
@@ -155,7 +158,8 @@ bool Judge::Restore(const Entry& entry, const Judge& backup) {
     for (Fate fate : fates_[entry.id]) {
       fate.is_in_doubt = true;
       fate.protects = fate.protects && then.protects;
-      fate.is_refused = then.is_refused;
+      fate.refused_editions = then.refused_editions;
+      fate.is_number_refused = then.is_number_refused;
       // A death that was lifted after the backup stands again, until a clerk lifts it once more.
       fate.was_deceased |= then.IsDeceased() || then.was_deceased;
       // A record that the backup lacks is new to the vault, so a clerk compares it with deaths as at its first publication.

@@ -25,7 +25,8 @@ struct Fate {
   Values by_hand{};
   bool is_ended_by_clerk = false;
   bool lacks_ground = false;  // That clerk gave none, and so may take the revocation back with --again.
-  bool is_refused = false;    // A clerk has dismissed its held row.
+  std::set<int> refused_editions{};  // A clerk has dismissed a held row with these values.
+  bool is_number_refused = false;    // That refusal covers all other values, too.
   bool is_kept_longer = false;
   bool is_restricted = false;
   bool may_lack_tags = false;  // because it was restricted
@@ -40,6 +41,9 @@ struct Fate {
   bool IsLive() const { return life == Life::kLive; }
   bool IsGood() const { return IsLive() && causes.empty(); }
   bool IsDeceased() const;
+  bool IsRefused(int row_edition) const {
+    return is_number_refused || refused_editions.contains(row_edition);
+  }
   bool IsSuspendedByTable() const {
     return causes.contains("table") || causes.contains("table of duplicate");
   }

@@ -103,7 +103,7 @@ bool HasCancelledCopy(World& world, const Entry& entry) {
 }
 
 bool ExpectedRow::IsKeptRefused(const Fate& fate) const {
-  return fate.is_refused && !(wish_.is_by_clerk && wish_.decides_valid);
+  return fate.IsRefused(entry_.edition) && !(wish_.is_by_clerk && wish_.decides_valid);
 }
 
 // A passport that was issued after a confirmed death waits. Whoever accepts it says that its holder is somebody else.
@@ -219,7 +219,7 @@ void ExpectedRow::Settle(Effect effect, const std::string& refusal) const {
     world_.Trace(fmt::format("    refused {}: {}", entry_.Title(), refusal));
     const auto is_plain = [&](const Fate& fate) {
       if (fate.causes.contains("table") || fate.causes.contains("opencrvs")) return false;
-      if (fate.is_in_doubt || fate.is_refused || status_ != "valid") return false;
+      if (fate.is_in_doubt || fate.IsRefused(entry_.edition) || status_ != "valid") return false;
       // Undoing the table that added a record does not undo a later table's correction.
       if (fate.life == Life::kAbsent && fate.begins_anew && may_conflict) return false;
       if (fate.life == Life::kAbsent) return !may_wait_ && !MayWait(world_, entry_);

@@ -22,13 +22,6 @@
 namespace symbolon::world {
 namespace {
 
-// A refusal covers only the values that the clerk has seen, unless it has inherited a grave ground from its case.
-void ChangeValues(World& world, Entry& entry) {
-  ++entry.edition;
-  if (world.judge.Possibly(entry, &Fate::is_refused))
-    world.judge.Note(entry, Effect::kMaybe, [](Fate& fate) { fate.is_refused = false; });
-}
-
 bool ShareARegister(const Entry& a, const Entry& b) {
   return a.site == b.site && a.office == b.office && a.Type() == b.Type();
 }
@@ -119,7 +112,7 @@ void PublishExport(World& world) {
   const bool is_wrong = world.OneIn(10), has_statuses = world.OneIn(2);
   std::vector<std::string> statuses;
   for (Entry* const entry : entries) {
-    if (world.OneIn(wish.corrects ? 2 : 10)) ChangeValues(world, *entry);
+    if (world.OneIn(wish.corrects ? 2 : 10)) ++entry->edition;
     const char* const status =
         has_statuses
             ? world.OneOf(std::array{"valid", "valid", "suspended", "suspended", "revoked", "faulty"})
@@ -266,6 +259,29 @@ void AddAtDesk(World& world) {
        .is_by_clerk = true});
 }
 
+// Tells whether the holder has a record that was ended for fraud, and whose grounds this entry's office may not read.
+bool MayRestOnHiddenFraud(World& world, const Entry& entry) {
+  const auto hides_fraud = [&](const Entry& other) {
+    return other.site == entry.site && other.person == entry.person && other.office != entry.office &&
+           world.judge.Possibly(other, &Fate::was_fraud);
+  };
+  return !world.Where(hides_fraud).empty();
+}
+
+// A refusal without a ground covers only the values that the clerk has seen. It covers the number if the case was about
+// fraud, or about a revoked record that would return.
+void NoteRefusal(World& world, const app::ShownCase& dismissed, const Mark& seen, Effect effect) {
+  const Entry& entry = world.entries[seen.entry];
+  world.judge.Note(entry, effect, [&](Fate& fate) {
+    fate.refused_editions.insert(seen.edition);
+    fate.is_number_refused |= dismissed.record || dismissed.evidence.contains("fraud");
+  });
+  if (!MayRestOnHiddenFraud(world, entry)) return;
+  world.judge.Note(entry, Effect::kMaybe, [&](Fate& fate) {
+    fate.is_number_refused |= fate.refused_editions.contains(seen.edition);
+  });
+}
+
 // Accepting a held form is the same as giving it again with a decision. Dismissing changes no paper, but a held row then stays refused.
 void AnswerCase(World& world) {
   Entry& drawn = DrawAny(world);
@@ -282,10 +298,7 @@ void AnswerCase(World& world) {
       const Effect effect =
           world.Do(About(drawn, "dismiss " + one.reason), app::DecideCase{one.id, "dismiss"}).effect;
       if (one.row && one.reason != "conflict" && !world.IsLive(world.entries[mark.entry]))
-        world.judge.Note(
-            world.entries[mark.entry],
-            mark.edition == world.entries[mark.entry].edition ? effect : std::min(effect, Effect::kMaybe),
-            [](Fate& fate) { fate.is_refused = true; });
+        NoteRefusal(world, one, mark, effect);
       continue;
     }
     const ExpectedRow row(world, drawn, "valid", {.decides_valid = true, .is_by_clerk = true});
@@ -392,7 +405,7 @@ void FollowOpenCrvs(World& world, bool by_trigger) {
   Entry* const entry = world.Draw(&Entry::is_in_opencrvs);
   if (entry == nullptr) return;
   const bool is_revoked = world.OneIn(3);
-  if (world.OneIn(4)) ChangeValues(world, *entry);
+  if (world.OneIn(4)) ++entry->edition;
   const office::OpenCrvsSettings settings = ServeEvent(world, *entry, is_revoked);
   const ExpectedRow row(world, *entry, "valid", {.corrects = true, .is_of_opencrvs = true});
   Scene scene = About(*entry, fmt::format("{} revoked={:d}", entry->edition, is_revoked));
