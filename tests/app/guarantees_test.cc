@@ -157,6 +157,17 @@ TEST_F(Guarantees, ANarrowerListAfterAnUndoLeavesTheRegisterItsValues) {
   EXPECT_EQ(Value(passport, "birth_place"), "Nan");
 }
 
+TEST_F(Guarantees, ARemovedValueStaysRemovedWhenItsSourceLaterDropsTheColumn) {
+  const Paper passport = Paper().Passport().With({{"birth_place", "Nan"}});
+  Export(passport, "valid", "status", "Passports");
+  Export(passport, "valid", "alert", "Tribunal");
+  Export(passport.With({{"birth_place", ""}}), "valid", "status", "Passports");
+  ASSERT_EQ(Value(passport, "birth_place"), "");
+  Export(passport.Without({"birth_place"}), "valid", "status", "Passports");
+  Export(passport, "suspended", "alert", "Tribunal");
+  EXPECT_EQ(Status(passport) + Value(passport, "birth_place"), "suspended");
+}
+
 TEST_F(Guarantees, AfterAnAdoptionEveryChangeByAJobWaits) {
   const Paper born = birth_.With({{"mother_family_name", "First"}, {"father_family_name", ""}});
   Export(born);

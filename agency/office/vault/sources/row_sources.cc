@@ -124,23 +124,33 @@ absl::Status RowSources::AddTableChanges(RecordId id, HeldRecord& held) {
   Publications publications(vault_);
   ASSIGN_OR_RETURN(const RecordHistory history, publications.HistoryOf(id));
   held.tables = {.is_undone = EndingBy(history) == Ending::kUndone};
+  bool was_undone = false;
   for (const RecordEvent& event : history) {
     if (event.kind == RecordEvent::kAdded) {
       ASSIGN_OR_RETURN(held.tables.added_by, publications.SourceOf(event.publication));
     }
+    const bool returns_after_undo = was_undone && event.kind == RecordEvent::kReturned;
+    was_undone |= event.is_undone;
     if (event.is_undone || event.source_name.empty()) continue;
     const SourceId by = IdOfSource(event.source_name);
     for (const auto& [slot, value] : event.values) {
-      // A mended mapping, or a narrower table under release 0.5.0, has removed the value without deciding about it.
-      ASSIGN_OR_RETURN(const auto runs,
+      ASSIGN_OR_RETURN(auto runs,
                        value.after == Sha256("") ? RunsFor(held, vault_.log().office()) : std::vector<Run>());
+      std::erase_if(runs, [&](const Run& run) { return run.id != by; });
       // A Latin name that goes with its original is decided by the original's column.
       const bool follows_original = held.record.type->slots[slot].type == identity::ValueType::kLatinName &&
                                     event.values.contains(slot - 2);
       const auto lacks_slot = [&, at = slot](const Run& run) {
-        return run.id == by && !run.slots[at] && !(follows_original && run.slots[at - 2]);
+        return !run.slots[at] && !(follows_original && run.slots[at - 2]);
       };
-      if (std::ranges::any_of(runs, lacks_slot)) continue;
+      // A table without the column has removed the value without deciding about it. That happens after an undo, and
+      // happened under release 0.5.0. Otherwise the removal counts if any mapping of the source has had the column,
+      // because a needless question does less harm than an old value that returns.
+      const bool no_run_had_slot = std::ranges::all_of(runs, lacks_slot);
+      const auto has_not_decided = [&](const Run& run) {
+        return lacks_slot(run) && (returns_after_undo || run.is_of_0_5_0 || no_run_had_slot);
+      };
+      if (std::ranges::any_of(runs, has_not_decided)) continue;
       const uint64_t before = MarkOfValue(value.before);
       held.tables.changes.push_back({slot, before, MarkOfValue(value.after), by, event.source_name});
     }
