@@ -24,6 +24,8 @@ target_link_options(symbolon-world-sim PRIVATE LINKER:--wrap=dlsym
 symbolon_unoptimised(symbolon-world-sim)
 set(world_on_postgres ${CMAKE_SOURCE_DIR}/scripts/postgres run $<TARGET_FILE:symbolon-world-sim>)
 symbolon_test(office.simulation_of_world symbolon-world-sim 0 60)
+# In this history, the network moves twice after an eVisa was issued.
+symbolon_test(office.simulation_of_two_moves symbolon-world-sim 350126)
 symbolon_test(office.simulation_of_fixed_histories symbolon-world-sim --fixed)
 symbolon_test(office.simulation_of_guarantees symbolon-world-sim --guarantees 0 20)
 symbolon_test(office.simulation_of_guarantees_without_limit symbolon-world-sim --guarantees --no-limit 0 3)

@@ -46,6 +46,13 @@ bool MayBeOfFormer(const identity::Presentation& shown, const FormerNetwork& for
   return signed_part == nullptr || signed_part->statement.attested_at_ms <= std::max(founded_ms, last_ms);
 }
 
+PresentationResult AsOfFormerNetwork(identity::PresentationFacts facts) {
+  std::string last_status = facts.status
+                                ? fmt::format("it was valid there on {}", TimeText(facts.head.time_ms))
+                                : "its last status there is not known";
+  return {PaperReason::kFormerNetwork, std::move(last_status), std::move(facts)};
+}
+
 // Returns nothing if the paper cannot be of any predecessor. The result is never green.
 absl::StatusOr<std::optional<PresentationResult>> JudgeByPredecessors(const StepContext& step) {
   identity::VerifyOptions limits = step.limits;
@@ -66,11 +73,12 @@ absl::StatusOr<std::optional<PresentationResult>> JudgeByPredecessors(const Step
     }
     RETURN_IF_ERROR(ApplyStoredStatus(former.stored, limits, record).status());
     if (!record.facts) continue;
-    if (record.answer() == Answer::kNotVerified) return record;
-    const std::string last_status =
-        record.facts->status ? fmt::format("it was valid there on {}", TimeText(record.facts->head.time_ms))
-                             : "its last status there is not known";
-    return PresentationResult{PaperReason::kFormerNetwork, last_status, std::move(record.facts)};
+    // Each later network lists a former version of an eVisa as revoked, so the one that the seal names decides.
+    const bool may_name_other = IsEvisa(*record.facts->record_type) && !record.facts->attestation_number;
+    const bool is_red = record.answer() == Answer::kNotVerified;
+    if (!is_red) record = AsOfFormerNetwork(*std::move(record.facts));
+    if (!may_name_other) return record;
+    if (!open || is_red) open = std::move(record);
   }
   return open;
 }
