@@ -369,6 +369,15 @@ TEST_F(HeldTables, TheSoundTableGoesThroughAfterAnUndoOfWrongNewRows) {
   EXPECT_EQ(Statuses(newborn), "vvvvvv");
 }
 
+TEST_F(HeldTables, UndoingTheTableThatLiftedProvisionalSuspensionsSuspendsAgain) {
+  const Papers lost = Part(0, 8);
+  EXPECT_TRUE(Do(Night(lost, "ssssssss")).held);
+  const TableReport wrong = Do(Night(Joined(lost, Births(1))));
+  ASSERT_EQ(Statuses(lost), "vvvvvvvv");
+  Do(Undoing(wrong));
+  EXPECT_EQ(Statuses(lost), "ssssssss");
+}
+
 TEST_F(HeldTables, AnUndoEndsTheHeldCorrectionsThatItHasMade) {
   const Papers wrong = Changed(register_, 4);
   const uint64_t publication = Do(Night(wrong)).publication.value();

@@ -33,8 +33,17 @@ struct ChangedValue {
 
 struct RecordEvent {
   // Vaults store these numbers. The first three kinds create a new version of the record. kReturned means that a
-  // revoked record was published again.
-  enum Kind : uint8_t { kAdded, kReturned, kCorrected, kSuspended, kStillSuspended, kReinstated, kRevoked };
+  // revoked record was published again. kProvisionalLifted means that a valid row has lifted a provisional suspension.
+  enum Kind : uint8_t {
+    kAdded,
+    kReturned,
+    kCorrected,
+    kSuspended,
+    kStillSuspended,
+    kReinstated,
+    kRevoked,
+    kProvisionalLifted
+  };
   RecordId version{};
   Kind kind = kAdded;
   // The publication's number, or 0 if no table caused the event. Without a table, only kReturned and kRevoked events

@@ -46,8 +46,10 @@ absl::Status AddLifting(Vault& vault, const PlannedStatus& change, RecordId newe
   Causes lifted = LiftableByTable(vault.log().author(), stored.causes);
   if (change.is_provisional || change.act != Act::kReinstate) {
     for (const Cause& cause : Causes(lifted)) {
-      ASSIGN_OR_RETURN(const bool is_inherited, IsInheritedProvisionally(vault, cause));
-      if (!cause.is_provisional && !(is_inherited && change.act == Act::kReinstate)) lifted.erase(cause);
+      if (cause.is_provisional) continue;
+      ASSIGN_OR_RETURN(const bool is_inherited,
+                       change.act == Act::kReinstate ? IsInheritedProvisionally(vault, cause) : false);
+      if (!is_inherited) lifted.erase(cause);
     }
   }
   if (change.is_replaced) decisions.to_suspend.push_back({newest, {Cause::OfReplacement()}});

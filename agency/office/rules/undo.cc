@@ -14,6 +14,11 @@ std::optional<bool> TableCauseBy(const RecordHistory& history, const std::string
   for (const RecordEvent& event : history) {
     if (event.source_name != source) continue;
     if (event.kind == RecordEvent::kStillSuspended && !event.is_undone) cause = true;
+    // The question about the held row has closed, so the suspension returns as an ordinary one.
+    if (event.kind == RecordEvent::kProvisionalLifted && event.is_undone) {
+      cause = true;
+      last = false;
+    }
     if (event.kind != RecordEvent::kSuspended && event.kind != RecordEvent::kReinstated) continue;
     const bool suspends = event.kind == RecordEvent::kSuspended;
     // Only changes are noted. So between two of a kind, somebody else has done the opposite.
@@ -213,6 +218,7 @@ UndoDecision DecideUndo(uint64_t publication, const StoredVersion& stored, Recor
   }
   if (decision.lacks_values) return decision;
   if (cause != cause_with) decision.table_cause = cause;
+  std::erase_if(history, [](const RecordEvent& one) { return one.kind == RecordEvent::kProvisionalLifted; });
   // A table that calls a revoked record suspended has had no effect so far.
   for (auto event = history.rbegin(); returns && event->kind == RecordEvent::kStillSuspended; ++event) {
     if (event->source_name == source)

@@ -141,7 +141,7 @@ struct Undoing::Case {
 
 // A publication may have changed two versions of one record. Only the first of them gives a case.
 absl::StatusOr<std::optional<Undoing::Case>> Undoing::Judge(RecordId id, Admitter& admitter) {
-  ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault_).HistoryOf(id));
+  ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault_).HistoryForUndo(id));
   const auto first = std::ranges::find(history, publication_.number, &RecordEvent::publication);
   if (first == history.end() || first->version != id) return std::nullopt;
   ASSIGN_OR_RETURN(const RecordId newest, vault_.records().NewestVersionOf(id));

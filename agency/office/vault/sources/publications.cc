@@ -193,6 +193,12 @@ absl::StatusOr<bool> Publications::WasPartial(uint64_t source) {
 }
 
 absl::StatusOr<RecordHistory> Publications::HistoryOf(RecordId id) {
+  ASSIGN_OR_RETURN(RecordHistory history, HistoryForUndo(id));
+  std::erase_if(history, [](const RecordEvent& one) { return one.kind == RecordEvent::kProvisionalLifted; });
+  return history;
+}
+
+absl::StatusOr<RecordHistory> Publications::HistoryForUndo(RecordId id) {
   ASSIGN_OR_RETURN(std::vector<RecordId> versions, vault_.records().AllVersions(id));
   std::ranges::sort(versions);
   RecordHistory history;

@@ -432,9 +432,10 @@ void Judge::SeeAfterUndoing(const Job& job, const Memory& before, const View& no
     Demand(now.records[record].values == before.view.records[record].values,
            "an undoing does not restore a value; " + now.records[record].title);
     Decisions& decided = decisions_[record] = before.decisions[record];
-    // A run that has settled a provisional suspension has settled it for good.
-    if (!now.records[record].IsProvisionalBy(job.source))
-      decided.suspensions.erase(job.source + kProvisional);
+    // A provisional suspension that a valid row has lifted returns as an ordinary one. A row's own act has replaced it.
+    if (!now.records[record].IsProvisionalBy(job.source) &&
+        decided.suspensions.erase(job.source + kProvisional) > 0 && row.status == Status::kValid)
+      decided.suspensions.emplace(job.source, "");
     // The source has still sent that row, and has stated those of its values that the record had anyway.
     for (const auto& [name, value] : FilledIn(row.values)) {
       if (now.records[record].ValueOf(name) == value) decided.stated[job.source].insert(name);
