@@ -148,6 +148,17 @@ void OverruleRegister(Town& town) {
   Send(town, source, {entry}, kNightly);
 }
 
+// A sound table has one doubt: a second birth has the personal number of the first, whose names may have changed.
+bool RepeatsPersonalNumber(const Job& job, int record) {
+  const Values& own = job.rows.at(record).values;
+  return own.contains("personal_number") &&
+         std::any_of(job.rows.begin(), job.rows.find(record), [&](const auto& earlier) {
+           const Values& other = earlier.second.values;
+           return other.contains("personal_number") &&
+                  other.at("personal_number") == own.at("personal_number");
+         });
+}
+
 }  // namespace
 
 bool Covers(const Source& source, const Entry& entry) {
@@ -198,15 +209,12 @@ void RunTable(Town& town, Source& source, const std::string& office, const app::
     // The rows are in the order of their entries, and begin in line 2.
     if (job.other_rows != 0 || refusal.line < 2) continue;
     const auto row = std::next(job.rows.begin(), static_cast<int>(refusal.line - 2));
-    // A sound table has one doubt: a second birth has the personal number of the first, whose names may have changed.
-    const auto has_same_number = [&](const auto& earlier) {
-      const Values &own = row->second.values, &other = earlier.second.values;
-      return own.contains("personal_number") && other.contains("personal_number") &&
-             own.at("personal_number") == other.at("personal_number");
-    };
-    const bool is_in_doubt = refusal.reason == "shared_number" && !report.doubts.empty() &&
-                             std::any_of(job.rows.begin(), row, has_same_number);
+    const bool is_in_doubt =
+        refusal.reason == "shared_number" && !report.doubts.empty() && RepeatsPersonalNumber(job, row->first);
     row->second.is_refused |= job.is_spoilt || report.held || is_in_doubt;
+  }
+  if (town.has_dismissed_doubt && report.left_out > 0) {
+    for (auto& [record, row] : job.rows) row.is_refused |= RepeatsPersonalNumber(job, record);
   }
   job.is_held = report.held;
   job.is_applied = !job.is_held && (report.ok || report.applied);
