@@ -351,7 +351,7 @@ class RowMapper::Row {
     }
     const bool is_name = HoldsName(*field.slot);
     if (!is_name && type != identity::ValueType::kText) return;
-    std::optional<identity::RejectCode> doubt = DoubtOfWords(text, is_name);
+    std::optional<identity::RejectCode> doubt = DoubtOfWords(text, *field.slot);
     if (!mapper_.like_none_.empty() && doubt != identity::RejectCode::kDamagedLetters &&
         mapper_.like_none_.contains(absl::AsciiStrToUpper(text)))
       doubt = identity::RejectCode::kLooksLikeNone;

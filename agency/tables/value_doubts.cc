@@ -2,6 +2,7 @@
 
 #include <absl/container/flat_hash_set.h>
 #include <absl/strings/ascii.h>
+#include <absl/strings/match.h>
 
 #include <algorithm>
 
@@ -61,15 +62,20 @@ bool IsWordForNone(ByteView text) {
   }();
   const std::string upper = absl::AsciiStrToUpper({text.data(), text.size()});
   const bool is_crossed_out = upper.size() >= 3 && upper.find_first_not_of('X') == std::string::npos;
-  const bool is_code_of_data_entry = text == "REFUSED";
-  return is_crossed_out || is_code_of_data_entry || IsProgramsNone(text) || words.contains(upper) ||
-         IsWordForUnknown(text);
+  return is_crossed_out || IsProgramsNone(text) || words.contains(upper) || IsWordForUnknown(text);
 }
 
-std::optional<identity::RejectCode> DoubtOfName(const Bytes& name) {
+// Only facts about somebody else can be refused. Whoever is registered has given their own name, unless a program's code
+// stands in its place.
+bool SaysRefused(ByteView text, const identity::Slot& slot) {
+  const bool is_of_parent = slot.name.starts_with("mother_") || slot.name.starts_with("father_");
+  return is_of_parent ? absl::EqualsIgnoreCase({text.data(), text.size()}, "REFUSED") : text == "REFUSED";
+}
+
+std::optional<identity::RejectCode> DoubtOfName(const Bytes& name, const identity::Slot& slot) {
   if (IsDittoMark(name, /*among_names=*/false)) return identity::RejectCode::kDittoMark;
   if (IsMarkedCell(name, /*is_number=*/false)) return identity::RejectCode::kMarkedRow;
-  if (const auto doubt = DoubtOfWords(name, /*is_name=*/true)) return doubt;
+  if (const auto doubt = DoubtOfWords(name, slot)) return doubt;
   if (std::ranges::any_of(name, absl::ascii_isdigit)) return identity::RejectCode::kDigitInName;
   if (identity::WithoutTitles(name, /*keeps_dit=*/true) != name) return identity::RejectCode::kTitleInName;
   if (HasSignOfNoName(name)) return identity::RejectCode::kSignInName;
@@ -82,7 +88,7 @@ std::optional<identity::RejectCode> DoubtOfLatinName(const identity::Record& rec
   const Bytes& latin = *record.values[slot.number];
   Bytes words = latin;
   std::ranges::replace(words, '<', ' ');
-  const std::optional<identity::RejectCode> doubt = DoubtOfName(words);
+  const std::optional<identity::RejectCode> doubt = DoubtOfName(words, slot);
   if (!doubt || slot.number < 2 || record.type->slots[slot.number - 2].type != identity::ValueType::kName)
     return doubt;
   const identity::Canonical<Bytes> derived =
@@ -96,12 +102,12 @@ std::optional<identity::RejectCode> DoubtOfValue(const identity::Record& record,
   const Bytes& value = *record.values[slot.number];
   const bool is_key = slot.number == record.type->key_slot;
   if (is_key && IsMarkedCell(Bytes(number), /*is_number=*/true)) return identity::RejectCode::kMarkedRow;
-  if (slot.type == kName) return DoubtOfName(value);
+  if (slot.type == kName) return DoubtOfName(value, slot);
   if (slot.type == kLatinName) return DoubtOfLatinName(record, slot);
   if (HoldsDate(slot) && IsStandInDate(value)) return identity::RejectCode::kStandInDate;
   if (slot.type != kText && slot.type != kNumber) return std::nullopt;
   if (IsDittoMark(value, /*among_names=*/false)) return identity::RejectCode::kDittoMark;
-  return slot.type == kText ? DoubtOfWords(value, /*is_name=*/false) : DoubtOfNumber(value, is_key);
+  return slot.type == kText ? DoubtOfWords(value, slot) : DoubtOfNumber(value, is_key);
 }
 
 }  // namespace
@@ -114,9 +120,10 @@ std::optional<identity::RejectCode> DoubtOfNumber(ByteView text, bool is_key) {
   return std::nullopt;
 }
 
-std::optional<identity::RejectCode> DoubtOfWords(ByteView text, bool is_name) {
+std::optional<identity::RejectCode> DoubtOfWords(ByteView text, const identity::Slot& slot) {
+  const bool is_name = HoldsName(slot);
   if (HasDamagedLetters(text)) return identity::RejectCode::kDamagedLetters;
-  if (IsWordForNone(text) || (is_name && SaysUnknownRelative(text)))
+  if (IsWordForNone(text) || SaysRefused(text, slot) || (is_name && SaysUnknownRelative(text)))
     return identity::RejectCode::kLooksLikeNone;
   if (is_name && IsHalfUnknown(text)) return identity::RejectCode::kHalfUnknown;
   return std::nullopt;

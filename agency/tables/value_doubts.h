@@ -10,7 +10,7 @@ namespace symbolon::office {
 
 // These tell whether a trimmed text seems damaged, or to mean "none". `is_key` is true for the record's own number.
 std::optional<identity::RejectCode> DoubtOfNumber(ByteView text, bool is_key);
-std::optional<identity::RejectCode> DoubtOfWords(ByteView text, bool is_name);
+std::optional<identity::RejectCode> DoubtOfWords(ByteView text, const identity::Slot& slot);
 // Tells whether an export has divided a phrase such as "not known" into a family name and a given name.
 bool AreDividedWordsForNone(ByteView family, ByteView given);
 

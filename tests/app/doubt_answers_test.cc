@@ -78,7 +78,7 @@ TEST_F(DoubtAnswers, APersonCalledNullIsRegisteredAndNextYearsNullIsStillHeld) {
 }
 
 TEST_F(DoubtAnswers, AFatherWhomTheInformantRefusedToNameIsHeld) {
-  const Papers rows = {Child("REFUSED"), Child("Declined"), Child()};
+  const Papers rows = {Child("Refused"), Child("Declined"), Child()};
   Do(Night(rows));
   EXPECT_EQ(Statuses(rows), "--v");
 }
