@@ -1,4 +1,4 @@
-symbolon_room(tables COLD proposal
+symbolon_room(tables COLD proposal HOT proposal/encoding_question.cc proposal/table_sample.cc
               DEPENDS symbolon_identity absl::strings absl::time PkgConfig::zip PkgConfig::expat)
 
 set(OUT ${CMAKE_CURRENT_BINARY_DIR}/iso_3166_names.inc)

@@ -54,11 +54,11 @@ function(symbolon_generates target)
   add_dependencies(generated_headers ${target}_generated)
 endfunction()
 
-# symbolon_room(name [COLD paths...] [DEPENDS targets...]): a static library of every .cc below the current folder (main.cc
-# excepted). COLD lists folders and files, relative to it. In a unity build the hot files are one translation unit and the cold
-# files another. The files of a unit must not define the same name twice.
+# symbolon_room(name [COLD paths...] [HOT files...] [DEPENDS targets...]): a static library of every .cc below the current folder
+# (main.cc excepted). COLD lists folders and files, relative to it, and HOT the exceptions. In a unity build the hot files are one
+# translation unit and the cold files another. The files of a unit must not define the same name twice.
 function(symbolon_room name)
-  cmake_parse_arguments(ROOM "" "" "COLD;DEPENDS" ${ARGN})
+  cmake_parse_arguments(ROOM "" "" "COLD;HOT;DEPENDS" ${ARGN})
   set(room symbolon_${name})
   file(GLOB_RECURSE hot RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.cc)
   list(FILTER hot EXCLUDE REGEX "(^|/)main\\.cc$|/node_modules/")
@@ -74,6 +74,7 @@ function(symbolon_room name)
       endif()
     endforeach()
   endforeach()
+  list(REMOVE_ITEM cold ${ROOM_HOT})
   list(SORT cold)
   list(REMOVE_ITEM hot ${cold})
   foreach(unit hot cold)

@@ -106,10 +106,11 @@ absl::Status ProposeRetention(Context& context, office::Proposal& proposal) {
 // A proposal needs no vault. The folder of older releases may hold any office's answers, so beside a vault it serves only a command
 // that acts for the whole agency.
 absl::StatusOr<office::Proposal> ProposeForOffice(Context& context, const std::string& file,
-                                                  const office::ProposalOptions& known) {
+                                                  const office::ProposalOptions& known,
+                                                  office::KeptSample& sample) {
   office::StoredMappings in_folder = office::MappingFilesBeside(context.profile_file());
   if (!context.OpenProfile().ok() || !HasVault(context.profile()))
-    return office::ProposeForFile(file, known, in_folder);
+    return office::ProposeForFile(file, known, in_folder, nullptr, &sample);
   if (!context.caller().office_code().empty() || !office::HasWholeVault(context.caller().actor()))
     in_folder.clear();
   if (absl::Status opened = context.OpenVault({.any_network = true}); !opened.ok()) {
@@ -118,7 +119,7 @@ absl::StatusOr<office::Proposal> ProposeForOffice(Context& context, const std::s
     context.options().warn("the answers in the vault are not used: " + std::string(opened.message()));
     if (!in_folder.empty())
       in_folder = office::CurrentMappingFiles(context.profile_file(), VaultPlace(context.profile()));
-    return office::ProposeForFile(file, known, in_folder);
+    return office::ProposeForFile(file, known, in_folder, nullptr, &sample);
   }
   office::MappingStore store(context.vault());
   ASSIGN_OR_RETURN(office::StoredMappings own, store.Of(context.vault().log().office()));
@@ -126,7 +127,8 @@ absl::StatusOr<office::Proposal> ProposeForOffice(Context& context, const std::s
   for (const office::StoredMapping& one : in_folder) {
     if (std::ranges::count(unassigned, one.text, &office::StoredMapping::text) > 0) own.push_back(one);
   }
-  ASSIGN_OR_RETURN(office::Proposal proposal, office::ProposeForFile(file, known, own, &context.vault()));
+  ASSIGN_OR_RETURN(office::Proposal proposal,
+                   office::ProposeForFile(file, known, own, &context.vault(), &sample));
   if (known.keep_years == 0) RETURN_IF_ERROR(ProposeRetention(context, proposal));
   return proposal;
 }
@@ -366,9 +368,10 @@ absl::Status KeepBadRows(Context& context, const TableRequest& request,
 
 absl::StatusOr<office::ReviewedProposal> ProposeWithAnswers(Context& context, const ProposeMapping& request,
                                                             office::ProposalOptions known,
-                                                            office::PersonsAnswers said) {
+                                                            office::PersonsAnswers said,
+                                                            office::KeptSample& sample) {
   const auto propose = [&](const office::ProposalOptions& options) {
-    return ProposeForOffice(context, request.file, options);
+    return ProposeForOffice(context, request.file, options, sample);
   };
   said.columns.insert(said.columns.end(), request.reading.begin(), request.reading.end());
   said.answers.insert(known.answers.begin(), known.answers.end());
@@ -393,26 +396,27 @@ absl::StatusOr<ProposeMapping::Reply> ProposeMapping::Run(Context& context) cons
   known.is_for_person = for_person;
   known.issued_types = IssuedTypesOf(context, /*asks_node=*/false);
   office::PersonsAnswers so_far = said;
-  absl::StatusOr<office::ReviewedProposal> first = ProposeWithAnswers(context, *this, known, so_far);
+  office::KeptSample sample;
+  absl::StatusOr<office::ReviewedProposal> first = ProposeWithAnswers(context, *this, known, so_far, sample);
   const bool names_encoding = known.answers.contains("encoding") || said.answers.contains("encoding");
   if (ReasonOf(first.status()) == "bad_encoding" && !names_encoding && (ask_encoding || by_columns)) {
     ASSIGN_OR_RETURN(std::optional<office::Question> question, office::EncodingQuestionOf(file));
     if (question && !ask_encoding) return Reply{{}, {}, first.status(), {}, {}, std::move(question)};
     if (const auto answered = question ? ask_encoding(*question) : std::nullopt) {
       so_far = *answered;
-      first = ProposeWithAnswers(context, *this, known, so_far);
+      first = ProposeWithAnswers(context, *this, known, so_far, sample);
     }
   }
   ASSIGN_OR_RETURN(office::ReviewedProposal table, std::move(first));
   // The members may have allowed the type since this computer last asked.
   if (table.proposal.forbidden_type != nullptr) {
     known.issued_types = IssuedTypesOf(context, /*asks_node=*/true);
-    ASSIGN_OR_RETURN(table, ProposeWithAnswers(context, *this, known, so_far));
+    ASSIGN_OR_RETURN(table, ProposeWithAnswers(context, *this, known, so_far, sample));
   }
   RETURN_IF_ERROR(CheckChosenAttributes(known, table.proposal, by_columns));
-  // The table is read again after each answer, because an answer can settle other questions or raise new ones.
+  // The mapping is proposed again after each answer, because an answer can settle other questions or raise new ones.
   while (const std::optional<office::PersonsAnswers> more = ask ? ask(table) : std::nullopt) {
-    ASSIGN_OR_RETURN(table, ProposeWithAnswers(context, *this, known, *more));
+    ASSIGN_OR_RETURN(table, ProposeWithAnswers(context, *this, known, *more, sample));
   }
   const std::string text = office::MappingText(table.proposal);
   RETURN_IF_ERROR(files::WriteFileAtomically(propose, text));

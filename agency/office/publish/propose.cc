@@ -73,12 +73,25 @@ absl::StatusOr<bool> CoversAllCodes(Vault* vault, Mapping& before, const TableSa
   return IsFirstSinceUpgrade(*vault, before, NameOfAnsweredMapping(columns));
 }
 
+absl::Status ReadSampleIfNeeded(const std::string& file, const ProposalOptions& options,
+                                const StoredMappings& remembered, KeptSample& kept) {
+  Answers about_file = options.answers;
+  std::erase_if(about_file, [](const auto& one) { return one.first != "sheet" && one.first != "encoding"; });
+  if (kept.table && kept.read_with == about_file) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::unique_ptr<FileSource> source, FileSource::Open(file));
+  ASSIGN_OR_RETURN(kept.table, ReadSampleOfOffice(source->AsTable(), options, remembered));
+  kept.read_with = std::move(about_file);
+  return absl::OkStatus();
+}
+
 }  // namespace
 
 absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions options,
-                                        const StoredMappings& remembered, Vault* vault) {
-  ASSIGN_OR_RETURN(const std::unique_ptr<FileSource> source, FileSource::Open(file));
-  ASSIGN_OR_RETURN(TableSample table, ReadSampleOfOffice(source->AsTable(), options, remembered));
+                                        const StoredMappings& remembered, Vault* vault, KeptSample* kept) {
+  KeptSample own;
+  if (kept == nullptr) kept = &own;
+  RETURN_IF_ERROR(ReadSampleIfNeeded(file, options, remembered, *kept));
+  TableSample& table = *kept->table;
   options.find_provinces = ProvinceCodes;
   options.current_year = fmt::gmtime(std::time(nullptr)).tm_year + 1900;
   ASSIGN_OR_RETURN(std::optional<Remembered> before, RememberedMapping(remembered, table));

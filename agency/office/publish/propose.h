@@ -14,10 +14,17 @@
 
 namespace symbolon::office {
 
+// Spares the later proposals of one dialogue the reading of the whole file.
+struct KeptSample {
+  std::optional<TableSample> table;
+  Answers read_with;  // the answers about the sheet and the encoding
+};
+
 // What the office has published before (remembered.h) counts more than a guess. `vault` has its later answers.
 // Fails with the reason "bad_encoding" if nothing names the encoding of a file that is not UTF-8.
 absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions options,
-                                        const StoredMappings& remembered = {}, class Vault* vault = nullptr);
+                                        const StoredMappings& remembered = {}, class Vault* vault = nullptr,
+                                        KeptSample* kept = nullptr);
 
 // Returns the question that a person gets after that refusal, if an answer can help.
 absl::StatusOr<std::optional<Question>> EncodingQuestionOf(const std::string& file);

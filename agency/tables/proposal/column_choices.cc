@@ -68,29 +68,42 @@ bool NamesCountries(const SampleColumn& column) {
          MostTexts(column, [](const std::string& text) { return TypedCountry(text).has_value(); });
 }
 
-bool FitsCells(const identity::Slot& slot, const ColumnFacts& facts) {
+// A column with the properties that need a look at all of its texts. Each attribute is compared with them.
+struct ScannedColumn {
+  explicit ScannedColumn(const ColumnFacts& of)
+      : facts(of),
+        has_dates(HasDates(of)),
+        has_words(HoldsWords(*of.column)),
+        is_zone(MostTexts(*of.column, [](const std::string& text) { return text.contains("<<"); })),
+        has_digits(MostTexts(*of.column, [](const std::string& text) {
+          return text.find_first_of("0123456789") != std::string::npos;
+        })) {}
+
+  const ColumnFacts& facts;
+  const bool has_dates, has_words, is_zone, has_digits;
+};
+
+bool FitsCells(const identity::Slot& slot, const ScannedColumn& scanned) {
   using enum identity::ValueType;
   constexpr size_t kMostSexes = 4, kShortestHash = 40, kLongestCount = 3;
+  const auto& [facts, has_dates, has_words, is_zone, has_digits] = scanned;
   const SampleColumn& column = *facts.column;
   if (HoldsDate(slot))
-    return HasDates(facts) || facts.date.may_be_numbers || (slot.type == kBirthDate && HoldsYears(column));
-  if (HasDates(facts) && !facts.date.may_be_numbers && !facts.date.format.empty()) return false;
-  const bool is_zone = MostTexts(column, [](const std::string& text) { return text.contains("<<"); });
+    return has_dates || facts.date.may_be_numbers || (slot.type == kBirthDate && HoldsYears(column));
+  if (has_dates && !facts.date.may_be_numbers && !facts.date.format.empty()) return false;
   if (is_zone || slot.type == kMrz) return is_zone && slot.type == kMrz;
-  const bool has_digits = MostTexts(
-      column, [](const std::string& text) { return std::ranges::any_of(text, absl::ascii_isdigit); });
   const bool has_codes = HasFewTexts(column, kMostWordsOfCodes);
-  const bool has_names = HoldsWords(column) && (column.values.size() > 2 || column.filled < 4);
+  const bool has_names = has_words && (column.values.size() > 2 || column.filled < 4);
   const bool all_differ = column.filled > 1 && column.values.size() == column.filled;
-  if (HoldsCountry(slot)) return HoldsWords(column) && ((has_codes && !all_differ) || NamesCountries(column));
+  if (HoldsCountry(slot)) return has_words && ((has_codes && !all_differ) || NamesCountries(column));
   switch (slot.type) {
     case kName:
     case kLatinName:
       return has_names;
     case kSubdivision:
-      return HoldsWords(column) && (column.values.size() < column.filled || has_codes);
+      return has_words && (column.values.size() < column.filled || has_codes);
     case kText:
-      return HoldsWords(column) || (has_digits && column.values.size() < column.filled);
+      return has_words || (has_digits && column.values.size() < column.filled);
     case kNumber:
       return has_digits;
     case kInteger:
@@ -256,17 +269,18 @@ bool HoldsCodes(const identity::Slot& slot) {
 }
 
 // "Civil" and "Religioso" are kinds of marriage, so they are neither sexes nor statuses.
-bool KnowsAllWords(const identity::Slot& slot, const ColumnFacts& facts) {
-  return HoldsCodes(slot) && HoldsWords(*facts.column) && FitsCells(slot, facts) &&
-         UnknownWords(slot, *facts.column).empty();
+bool KnowsAllWords(const identity::Slot& slot, const ScannedColumn& scanned) {
+  return HoldsCodes(slot) && scanned.has_words && FitsCells(slot, scanned) &&
+         UnknownWords(slot, *scanned.facts.column).empty();
 }
 
-void AddChoicesOfSlot(const identity::Slot& slot, const ColumnFacts& facts, bool has_known_words,
+void AddChoicesOfSlot(const identity::Slot& slot, const ScannedColumn& scanned, bool has_known_words,
                       const Proposal& proposal, const ProposalOptions& options,
                       std::vector<ColumnChoice>& all) {
+  const ColumnFacts& facts = scanned.facts;
   ColumnChoice plain = PlainChoice(facts.column->name, slot.name, proposal);
-  plain.fits = FitsCells(slot, facts) && !IsUnlikely(slot, facts, proposal) &&
-               (!has_known_words || !HoldsCodes(slot) || KnowsAllWords(slot, facts));
+  plain.fits = FitsCells(slot, scanned) && !IsUnlikely(slot, facts, proposal) &&
+               (!has_known_words || !HoldsCodes(slot) || KnowsAllWords(slot, scanned));
   // A text in a few rows is more likely a remark than a word for triplets.
   const bool offers_words =
       plain.fits && (HoldsCountry(slot) || facts.column->filled * 2 > proposal.table.rows.size());
@@ -305,25 +319,27 @@ std::vector<ColumnChoice> ChoicesFor(const ColumnFacts& facts, const Proposal& p
                                      const ProposalOptions& options) {
   const std::string& name = facts.column->name;
   const size_t rows = proposal.table.rows.size();
+  const ScannedColumn scanned(facts);
   const bool has_known_words = std::ranges::any_of(
-      proposal.type->slots, [&](const identity::Slot& slot) { return KnowsAllWords(slot, facts); });
+      proposal.type->slots, [&](const identity::Slot& slot) { return KnowsAllWords(slot, scanned); });
   std::vector<ColumnChoice> all;
   for (const identity::Slot& slot : proposal.type->slots) {
     if (slot.presence != identity::Presence::kDerived && slot.presence != identity::Presence::kReserved)
-      AddChoicesOfSlot(slot, facts, has_known_words, proposal, options, all);
+      AddChoicesOfSlot(slot, scanned, has_known_words, proposal, options, all);
   }
   ColumnChoice status = PlainChoice(name, kStatusReading, proposal);
   status.fits =
       proposal.HasStatusIn(name) || (!has_known_words && MayBeStatus(*facts.column, facts, rows) &&
                                      (facts.column->filled < rows || facts.column->values.size() < rows ||
                                       rows <= 3 || HasWordForInvalid(*facts.column)));
+  const bool may_be_status = status.fits;
   for (const WordValues& words : status.fits ? WaysOfStatuses(facts, rows) : std::vector<WordValues>())
     AddWords(
         words, [&](const std::string& text) { return absl::StrCat("status:", name, ":", text); },
         all.emplace_back(status));
   all.push_back(std::move(status));
   all.push_back(PlainChoice(name, "", proposal));
-  const bool says_status = NamesCancellation(name) || HasWordForInvalid(*facts.column);
+  const bool says_status = may_be_status && (NamesCancellation(name) || HasWordForInvalid(*facts.column));
   std::ranges::stable_sort(all, {}, [&](const ColumnChoice& choice) {
     if (!choice.fits) return 3;
     if (says_status && choice.reading == kStatusReading) return 0;

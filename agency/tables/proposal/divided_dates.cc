@@ -52,7 +52,7 @@ absl::Status AddDividedDates(const std::vector<ColumnFacts>& columns, const Prop
       std::string& date = row[position(*day)];
       if (!date.empty()) date = absl::StrCat(row[position(*year)], "/", row[position(month)], "/", date);
     }
-    joined.CountValues();
+    joined.CountValues(position(*day));
     const DateGuess dates = GuessDates(joined, {options.country, options.current_year})[position(*day)];
     field.calendar = dates.calendar;
     if (!dates.sure) {

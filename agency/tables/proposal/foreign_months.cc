@@ -30,8 +30,8 @@ std::map<std::string, std::string> TranslateMonths(const std::string& country, T
     if (std::ranges::count_if(column.values, is_date) * 2 <= std::ssize(column.values)) continue;
     languages[column.name] = language;
     for (std::vector<std::string>& row : table.rows) row[i] = WithEnglishMonth(row[i], language);
+    table.CountValues(i);
   }
-  table.CountValues();
   return languages;
 }
 

@@ -47,7 +47,7 @@ Question NoneQuestion(const std::string& column, const std::string& text, bool g
 bool IsDoubtedAsNone(const std::string& text, const ProposedField& field) {
   const bool is_name = field.slot->type == identity::ValueType::kName;
   return (is_name || field.slot->type == identity::ValueType::kText) && field.columns.size() == 1 &&
-         DoubtOfWords(text, is_name) == identity::RejectCode::kLooksLikeNone;
+         DoubtOfWords(text, *field.slot) == identity::RejectCode::kLooksLikeNone;
 }
 
 // A relative's name is not meant.
@@ -181,6 +181,7 @@ absl::Status AskAboutSharedValues(const ProposalOptions& options, ProposedField&
 absl::StatusOr<std::vector<Question>> EmptyPlaceholders(const Answers& answers, TableSample& table) {
   std::vector<Question> questions;
   for (size_t i = 0; i < table.columns.size(); ++i) {
+    const size_t asked_before = questions.size();
     for (const auto& [text, rows] : table.columns[i].values) {
       if (!IsPerhapsNone(text) || IsNone(text) || IsWordForSexX(text, table.columns[i])) continue;
       Question& question = questions.emplace_back(
@@ -193,8 +194,8 @@ absl::StatusOr<std::vector<Question>> EmptyPlaceholders(const Answers& answers, 
         if (row[i] == text) row[i].clear();
       }
     }
+    if (questions.size() > asked_before) table.CountValues(i);
   }
-  table.CountValues();
   return questions;
 }
 

@@ -159,10 +159,11 @@ bool IsInLatinLetters(const SampleColumn& column) {
 void ReadColumns(std::vector<std::string> names, size_t count, TableSample& table) {
   names.resize(count);
   const std::vector<std::string> distinct = DistinctNames(names);
-  for (size_t i = 0; i < count; ++i)
+  for (size_t i = 0; i < count; ++i) {
     table.columns.push_back(
         {.name = distinct[i], .usable = distinct[i] == names[i] && !names[i].empty(), .written = names[i]});
-  table.CountValues();
+    table.CountValues(i);
+  }
   absl::flat_hash_map<std::string, std::vector<SampleColumn*>> alike;
   for (SampleColumn& column : table.columns) {
     if (column.written.empty() && column.filled == 0) column.name.clear();
@@ -180,19 +181,17 @@ void ReadColumns(std::vector<std::string> names, size_t count, TableSample& tabl
 
 }  // namespace
 
-void TableSample::CountValues() {
-  for (size_t i = 0; i < columns.size(); ++i) {
-    SampleColumn& column = columns[i];
-    column.values.clear();
-    column.filled = 0;
-    absl::flat_hash_map<std::string_view, size_t> positions;
-    for (const std::vector<std::string>& row : rows) {
-      if (row[i].empty()) continue;
-      ++column.filled;
-      const auto [found, is_new] = positions.emplace(row[i], column.values.size());
-      if (is_new) column.values.emplace_back(row[i], 0);
-      ++column.values[found->second].second;
-    }
+void TableSample::CountValues(size_t i) {
+  SampleColumn& column = columns[i];
+  column.values.clear();
+  column.filled = 0;
+  absl::flat_hash_map<std::string_view, size_t> positions;
+  for (const std::vector<std::string>& row : rows) {
+    if (row[i].empty()) continue;
+    ++column.filled;
+    const auto [found, is_new] = positions.emplace(row[i], column.values.size());
+    if (is_new) column.values.emplace_back(row[i], 0);
+    ++column.values[found->second].second;
   }
 }
 

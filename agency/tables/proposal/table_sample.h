@@ -33,8 +33,8 @@ struct TableSample {
   std::vector<std::vector<std::string>> rows;  // cells as CanonicalText() gives them
   std::vector<Question> questions;             // about the sheet and the encoding
 
-  // Sets `values` and `filled` from the rows.
-  void CountValues();
+  // Sets `values` and `filled` of the column at position `i` from the rows.
+  void CountValues(size_t i);
   // Tells whether a column has this name, as ColumnKey compares names.
   bool HasColumn(const std::string& name) const;
   // Of the header (ISO 639); empty if it does not show it.

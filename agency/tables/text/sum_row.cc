@@ -29,6 +29,7 @@ bool IsSumRow(const std::vector<std::string>& cells, size_t columns) {
     if (cell.empty()) continue;
     if (filled++ == 0) first = &cell;
     texts += cell.find_first_not_of("0123456789.,/- ") != std::string::npos;
+    if (texts > 1 && filled * 3 > columns) return false;
   }
   if (filled == 1 && CountsRows(*first)) return true;
   // Sum is a family name, too.
