@@ -231,7 +231,8 @@ void DemandOffer(World& world, Case& one) {
   one.is_due = AreLinked(world, one) && world.IsLive(*one.record) && world.IsLive(*one.death) &&
                one.death->site == one.record->site && world.judge.Surely(*one.death, &Fate::IsGood) &&
                !world.judge.Possibly(*one.record, &Fate::IsDeceased) &&
-               !world.compared.contains({one.death->id, one.record->id});
+               !world.compared.contains({one.death->id, one.record->id}) &&
+               !world.deaths_of_others.contains({one.death->id, one.record->id});
   Demand(!one.is_due || one.notice != 0, "a death reaches no clerk; " + one.record->Title());
   if (one.notice == 0) return;
   const auto reply = site.Ask(app::ShowNotice{.notice = one.notice}, one.record->office);
