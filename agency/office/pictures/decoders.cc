@@ -40,11 +40,12 @@ absl::StatusOr<ChildResult> RunPngDecoder(const files::FileDescriptor& png) {
   return RunLimitedChild({{"pngtopam", "-mix", "-background=rgb:ff/ff/ff"}, "netpbm", {png.get()}});
 }
 
-// The crop box is what a person sees of the page. pdftoppm would draw white lines through some codes.
+// The crop box is what a person sees of the page. pdftoppm would draw white lines through some codes. Without -q, Poppler
+// complains of each bad byte, and that takes most of its time.
 absl::StatusOr<ChildResult> RunPageDrawer(const files::FileDescriptor& pdf, size_t page, int side) {
   const std::string number = std::to_string(page);
-  return RunLimitedChild({{"pdftocairo", "-jpeg", "-gray", "-cropbox", "-scale-to", std::to_string(side),
-                           "-singlefile", "-f", number, "-l", number, kPdfOfChild, "-"},
+  return RunLimitedChild({{"pdftocairo", "-q", "-jpeg", "-gray", "-cropbox", "-scale-to",
+                           std::to_string(side), "-singlefile", "-f", number, "-l", number, kPdfOfChild, "-"},
                           "poppler-utils",
                           {pdf.get()}});
 }
