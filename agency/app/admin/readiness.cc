@@ -98,13 +98,12 @@ absl::Status CheckVaultOpens(Context& context, CheckReadiness::Reply& reply) {
 }  // namespace
 
 Fault FaultOfOffice(const ClientProfile& profile, const absl::Status& error) {
-  const std::string reason = ReasonOf(error) == "database_unavailable" ? "database_away" : ReasonOf(error);
+  std::string reason = ReasonOf(error) == "database_unavailable" ? "database_away" : ReasonOf(error);
+  if (profile.vault_url.empty() && absl::IsUnavailable(error) && reason.empty()) reason = "turn_held";
   const std::string what = std::string(error.message()) + ".";
   const auto* const known = std::ranges::find(kKnownFaults, reason, &KnownFault::reason);
   if (known != std::end(kKnownFaults))
     return {known->topic, {known->stops_acts, what, known->remedy, reason}};
-  if (profile.vault_url.empty() && absl::IsUnavailable(error) && reason.empty())
-    return {"database", {true, what, "Let the other program finish, or end it", "turn_held"}};
   const std::string remedy =
       profile.vault_url.empty()
           ? "Give its passphrase, or bring back its key file. If it is lost or "

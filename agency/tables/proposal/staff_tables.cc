@@ -86,11 +86,8 @@ class ListReader {
       if (table.rows.size() == most_rows)
         return WrongListLine(read.line, fmt::format("the table may have {} rows", most_rows));
       ListRow& row = table.rows.emplace_back(ListRow{read.line});
-      for (size_t i = 0; i < places.size(); ++i) row.cells[i] = read.fields[places[i]];
-    }
-    for (ListRow& row : table.rows) {
       for (size_t i = 0; i < places.size(); ++i) {
-        const auto text = identity::CanonicalText(row.cells[i]);
+        const auto text = identity::CanonicalText(read.fields[places[i]]);
         if (!text.ok())
           return WrongListLine(row.line, names_[places[i]] + " is too long, or has control characters");
         row.cells[i] = *text;
