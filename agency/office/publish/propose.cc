@@ -99,17 +99,22 @@ absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions
   if (const auto said = options.answers.find("type");
       said != options.answers.end() && options.record_type.empty())
     options.record_type = said->second;
+  std::optional<Proposal> guess;
   if (before && (options.record_type.empty() || options.record_type == before->mapping.type->name)) {
     options.before = &before->mapping;
     options.before_is_answered = before->is_answered;
     ASSIGN_OR_RETURN(options.before_covers_all_codes, CoversAllCodes(vault, before->mapping, table));
   } else if (!remembered.empty()) {
-    ASSIGN_OR_RETURN(const Proposal guess, ProposeMapping(table, options));
-    KeepColumnsUnread(MappingsThatFit(remembered, guess), guess, options);
-    AddWhatWasSaid(remembered, guess, options);
+    ASSIGN_OR_RETURN(guess, ProposeMapping(table, options));
+    const ProposalOptions of_guess = options;
+    KeepColumnsUnread(MappingsThatFit(remembered, *guess), *guess, options);
+    AddWhatWasSaid(remembered, *guess, options);
+    if (options.chosen != of_guess.chosen || options.chosen_values != of_guess.chosen_values ||
+        options.answers != of_guess.answers)
+      guess.reset();
   }
   options.only_statuses = options.before != nullptr && options.before->only_statuses;
-  return ProposeWithSource(table, options, AllRemembered(remembered), vault);
+  return ProposeWithSource(table, options, AllRemembered(remembered), vault, std::move(guess));
 }
 
 absl::StatusOr<std::optional<Question>> EncodingQuestionOf(const std::string& file) {

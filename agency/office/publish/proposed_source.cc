@@ -156,9 +156,11 @@ absl::Status NameSource(Vault* vault, const std::vector<Remembered>& remembered,
 }  // namespace
 
 absl::StatusOr<Proposal> ProposeWithSource(const TableSample& table, ProposalOptions options,
-                                           const std::vector<Remembered>& remembered, Vault* vault) {
+                                           const std::vector<Remembered>& remembered, Vault* vault,
+                                           std::optional<Proposal> known) {
   options.only_statuses |= SourceAnswerOf(options) == kNewList;
-  ASSIGN_OR_RETURN(Proposal proposal, ProposeMapping(table, options));
+  const bool is_known = known && known->only_statuses == options.only_statuses;
+  ASSIGN_OR_RETURN(Proposal proposal, is_known ? *std::move(known) : ProposeMapping(table, options));
   RETURN_IF_ERROR(NameSource(vault, remembered, options, proposal));
   // The sources depend on the record type, and the needed attributes on the source.
   if (proposal.only_statuses != options.only_statuses) {

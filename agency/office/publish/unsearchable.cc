@@ -30,7 +30,7 @@ void NoteAttributes(const identity::Record& row, identity::Record& seen) {
     std::optional<Bytes>& known = seen.values[slot.number];
     const std::optional<Bytes>& value = row.values[slot.number];
     if (!value) continue;
-    const bool is_fuller = known && slot.type == identity::ValueType::kBirthDate &&
+    const bool is_fuller = known && slot.type == identity::ValueType::kBirthDate && known->contains('X') &&
                            std::ranges::count(*value, 'X') < std::ranges::count(*known, 'X');
     if (!known || is_fuller) known = value;
   }

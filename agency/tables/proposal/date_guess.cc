@@ -3,6 +3,7 @@
 #include <absl/strings/ascii.h>
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <set>
 
@@ -131,16 +132,22 @@ class DateGuesser {
                       (!column.values.empty() && NamesEthiopia(column.values.front().first));
     }
     in_ethiopia_ |= prefers_ethiopian_;
-    // A register has one calendar. What one column may be, or is guessed to be, holds for the others too.
-    bool may_be = false, is_guessed = false;
-    for (const SampleColumn& column : table.columns) {
-      const DateGuess guess = column.filled == 0 ? DateGuess() : Of(column);
-      may_be |=
+  }
+
+  // A register has one calendar. What one column may be, or is guessed to be, holds for the others too.
+  std::vector<DateGuess> OfAll(const std::vector<SampleColumn>& columns) {
+    std::vector<DateGuess> guesses(columns.size());
+    const auto guess_all = [&] {
+      std::ranges::transform(columns, guesses.begin(), std::bind_front(&DateGuesser::Of, this));
+    };
+    guess_all();
+    for (const DateGuess& guess : guesses) {
+      may_be_ethiopian_ |=
           std::ranges::count(guess.readings, identity::Calendar::kEthiopian, &DateReading::calendar) > 0;
-      is_guessed |= guess.calendar == identity::Calendar::kEthiopian;
+      prefers_ethiopian_ |= guess.calendar == identity::Calendar::kEthiopian;
     }
-    may_be_ethiopian_ = may_be;
-    prefers_ethiopian_ |= is_guessed;
+    if (may_be_ethiopian_ || prefers_ethiopian_) guess_all();
+    return guesses;
   }
 
   DateGuess Of(const SampleColumn& column) const {
@@ -307,14 +314,14 @@ identity::Canonical<Bytes> DateReading::Read(const std::string& text) const {
 
 std::vector<DateGuess> GuessDates(const TableSample& table, const DateHints& hints) {
   const std::vector<SampleColumn>& columns = table.columns;
-  const DateGuesser guesser(table, hints);
-  std::vector<DateGuess> guesses;
+  DateGuesser guesser(table, hints);
+  std::vector<DateGuess> guesses = guesser.OfAll(columns);
   std::set<std::string> orders;
-  for (const SampleColumn& column : columns) {
-    const DateGuess& guess = guesses.emplace_back(column.filled == 0 ? DateGuess() : guesser.Of(column));
-    const bool shows_order = std::ranges::any_of(column.values, [&](const auto& value) {
-      const WrittenOrder order =
-          guess.format.empty() ? WrittenOrder::kNothing : OrderOf(value.first, guess.calendar);
+  for (size_t i = 0; i < columns.size(); ++i) {
+    const DateGuess& guess = guesses[i];
+    if (guess.format.empty()) continue;
+    const bool shows_order = std::ranges::any_of(columns[i].values, [&](const auto& value) {
+      const WrittenOrder order = OrderOf(value.first, guess.calendar);
       return order == WrittenOrder::kDayFirst || order == WrittenOrder::kMonthFirst;
     });
     // A column that has both orders leaves the others in doubt, too.

@@ -1,5 +1,6 @@
 #include "tables/text/cell_guess.h"
 
+#include <absl/container/flat_hash_map.h>
 #include <absl/strings/ascii.h>
 
 #include <algorithm>
@@ -19,19 +20,24 @@ std::optional<std::string> TokenCell(const std::string& text, const identity::Sl
   return std::nullopt;
 }
 
-}  // namespace
-
-bool SaysCell(std::string_view text, std::string_view meaning) {
-  using Meanings = std::multimap<std::string, std::string_view>;
+// `words` are as Folded() gives them.
+bool WordsMean(const std::string& words, std::string_view meaning) {
+  using Meanings = absl::flat_hash_map<std::string, std::vector<std::string_view>>;
   static const Meanings meanings = [] {
     Meanings all;
     for (const Words& row : CellWords()) {
-      for (const std::string& word : row.words) all.emplace(word, row.meaning);
+      for (const std::string& word : row.words) all[word].emplace_back(row.meaning);
     }
     return all;
   }();
-  const auto [begin, end] = meanings.equal_range(Folded(text));
-  return std::any_of(begin, end, [&](const auto& one) { return one.second == meaning; });
+  const auto found = meanings.find(words);
+  return found != meanings.end() && std::ranges::count(found->second, meaning) > 0;
+}
+
+}  // namespace
+
+bool SaysCell(std::string_view text, std::string_view meaning) {
+  return WordsMean(Folded(text), meaning);
 }
 
 bool IsStandInNumber(std::string_view text) {
@@ -45,9 +51,10 @@ bool HasNoWord(std::string_view text) {
 }
 
 bool IsNone(std::string_view text) {
-  if (HasNoWord(text))
+  const std::string words = Folded(text);
+  if (words.empty())
     return text.find("??") == std::string_view::npos && text.find("\uFFFD") == std::string_view::npos;
-  return text == "\\N" || SaysCell(text, "none") ||
+  return text == "\\N" || WordsMean(words, "none") ||
          (text.find('/') != std::string_view::npos && IsPerhapsNone(text));
 }
 
