@@ -30,7 +30,8 @@ void DemandLine(const LogLines& lines, office::RecordId id, const std::set<std::
       fmt::format("a change lacks its approval; {} of id {}", line->act, id));
 }
 
-void DemandLinesOf(office::Vault& vault, const ledger::EntryHeader& entry, bool is_approved) {
+void DemandLinesOf(office::Vault& vault, const ledger::EntryHeader& entry, const Site& site) {
+  const bool is_approved = site.runs_approved_table;
   constexpr uint64_t kMoreThanOneCallWrites = 60;
   const LogLines lines = NewestLines(vault, kMoreThanOneCallWrites);
   if (entry.kind == ledger::Kind::kBatch)
@@ -44,7 +45,8 @@ void DemandLinesOf(office::Vault& vault, const ledger::EntryHeader& entry, bool 
       DemandLine(lines, *id, {"correct", "reissue"}, is_approved);
     } else {
       DemandLine(lines, *id, {std::string(ActName(office::ActOf(change.status))), "erase", "submit"},
-                 is_approved);
+                 is_approved || (change.status == ledger::Status::kValid &&
+                                 site.provisional.contains(change.attestation_number)));
     }
   }
 }
@@ -73,7 +75,7 @@ std::string ObjectionToLog(Site& site, const ledger::EntryHeader& entry) try {
   if (entry.kind == ledger::Kind::kTags) return "";
   const auto vault = site.LeaseVault();
   const office::OfficeLog::As administrator(vault->log(), {office::SystemUser()});
-  DemandLinesOf(*vault, entry, site.runs_approved_table);
+  DemandLinesOf(*vault, entry, site);
   return "";
 } catch (const std::exception& broken) {
   return broken.what();

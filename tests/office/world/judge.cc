@@ -89,6 +89,7 @@ void Judge::Note(const Entry& entry, Effect effect, const Decision& decision) {
     decision(fate);
     fate.begins_anew = begins_anew || (was_there && fate.life == Life::kAbsent);
     if (fate.IsLive()) fate.paper_has_year.reset();
+    fate.is_provisional &= fate.causes.contains("table");
     if (fate.IsLive()) {
       fate.refused_editions.clear();
       fate.is_number_refused = false;

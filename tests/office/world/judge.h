@@ -21,6 +21,8 @@ enum class Life : uint8_t {
 struct Fate {
   Life life = Life::kAbsent;
   std::set<std::string> causes{};  // of its suspension
+  bool is_provisional =
+      false;  // The cause "table" comes from a watched folder, and no clerk has confirmed it.
   int edition = 0;
   Values by_hand{};
   bool is_ended_by_clerk = false;

@@ -174,8 +174,11 @@ void ExpectedRow::NoteStatus(Effect effect, const std::string& refusal) const {
     effect = std::min(effect, Effect::kMaybe);
   world_.judge.Note(entry_, effect, [&](Fate& fate) {
     if (status_ == "revoked" && fate.life == Life::kAbsent) fate.life = Life::kBarred;
-    if (fate.IsLive() && status_ == "suspended" && (!is_refused || !fate.causes.empty()))
-      fate.causes.insert("table");
+    if (fate.IsLive() && status_ == "suspended" && (!is_refused || !fate.causes.empty())) {
+      const bool is_new = fate.causes.insert("table").second;
+      fate.is_provisional = wish_.is_of_folder && (is_new || fate.is_provisional);
+    }
+    if (wish_.is_of_folder && status_ == "valid" && !is_refused && fate.is_provisional) fate.LiftTable();
     // A source can withdraw its suspension also while the record is revoked.
     if (fate.life == Life::kRevoked && wish_.has_statuses && status_ == "valid" && !is_refused)
       fate.LiftTable();

@@ -11,7 +11,8 @@ struct Wish {
   bool corrects = false, again = false, attests_revoked = false, restricts = false;
   bool decides_valid = false;  // about rows that wait
   bool is_of_opencrvs = false;
-  bool is_by_clerk = false;  // It is a form, or an accepted case.
+  bool is_of_folder = false;  // It suspends only provisionally, and lifts only such a suspension.
+  bool is_by_clerk = false;   // It is a form, or an accepted case.
 };
 
 // Whether the vault may have a reason to keep this entry back until a clerk has decided.

@@ -55,6 +55,8 @@ class Site {
   std::set<std::string> lost_types{};  // A restore has lost decisions about records of these types.
   std::set<int> untagged{};            // A job may have left these entries without look-up tags.
   bool was_restored = false, was_renumbered = false, has_partner = false, was_rekeyed = false;
+  std::set<uint64_t>
+      provisional;  // A valid row lifts the suspension of these attestations without an approval.
   bool runs_approved_table = false;  // Its changes have had their approval with the answer to its case.
 
  private:

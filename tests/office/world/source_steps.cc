@@ -337,7 +337,8 @@ void DropIntoFolder(World& world) {
       {site.folder / "watched", WriteMapping(world, entry, site.settings.numbers_have_year)}));
   const std::string file = site.folder / "watched/publishing/table.csv";
   std::filesystem::rename(WriteTable(world, {&entry}, {status}), file);
-  const ExpectedRow row(world, entry, status == "revoked" && is_live ? "suspended" : status, {});
+  const ExpectedRow row(world, entry, status == "revoked" && is_live ? "suspended" : status,
+                        {.is_of_folder = true});
   Scene scene = About(entry, status);
   scene.by_connector = true;
   const auto result = world.Do(scene, app::PublishWatchedFile{*folder, file});

@@ -289,6 +289,12 @@ void World::Check() {
     if (!judge.Surely(entries[duplicate], is_duplicate) || !IsLive(entries[survivor]))
       sure_duplicates.erase(duplicate);
   }
+  for (Site& site : sites) site.provisional.clear();
+  for (const Entry& entry : entries) {
+    if (const Paper* const paper = border.Newest(entry);
+        paper && judge.Possibly(entry, &Fate::is_provisional))
+      sites[entry.site].provisional.insert(paper->attestation);
+  }
 }
 
 void World::CheckAll() {
