@@ -98,6 +98,7 @@ TEST_F(CertificateTemplate, MistakesAreNamed) {
               AllOf(HasSubstr("birth.en.svg"), HasSubstr("{gender}")));
   EXPECT_THAT(OfficeText(Replaced(svg, "id=\"code\"", "id=\"cod\"")), HasSubstr("id=\"code\""));
   EXPECT_THAT(OfficeText(Replaced(svg, "{sex}", std::string(9000, 'a'))), HasSubstr("divide it"));
+  EXPECT_THAT(OfficeText(Replaced(svg, "sans-serif", std::string(9000, 'a'))), HasSubstr("font-family"));
   EXPECT_THAT(OfficeText("<svg><text></svg>"), HasSubstr("birth.en.svg"));
 }
 

@@ -332,14 +332,20 @@ const SvgNode* FindCodeSquare(const SvgNode& node) {
   return nullptr;
 }
 
+// Pango's time grows with the square of the length of a text, and of a font's name.
+constexpr size_t kLongestText = 8 << 10;
+
+bool HasLongFontName(const SvgNode& node) {
+  return node.Style("font-family").size() > kLongestText ||
+         std::ranges::any_of(node.children, HasLongFontName);
+}
+
 absl::Status CheckTexts(const SvgNode& node, const identity::RecordType& type) {
   for (const std::string_view name : {kUnlessRepeats, kIf, kUnless})
     RETURN_IF_ERROR(CheckPlaceholders(node.Attribute(name), type));
   if (node.name == "text") {
     std::string all;
     CollectText(node, all);
-    // Pango's time grows with the square of a text's length.
-    constexpr size_t kLongestText = 8 << 10;
     if (all.size() > kLongestText)
       return absl::InvalidArgumentError(
           fmt::format("a <text> has more than {} bytes: divide it", kLongestText));
@@ -380,6 +386,8 @@ absl::Status CheckTemplate(const SvgNode& svg, const identity::RecordType& type)
     return absl::InvalidArgumentError(
         "there is no <rect id=\"code\">, the square in which the code is drawn");
   }
+  if (HasLongFontName(svg))
+    return absl::InvalidArgumentError(fmt::format("a font-family has more than {} bytes", kLongestText));
   return CheckTexts(svg, type);
 }
 
