@@ -72,6 +72,8 @@ absl::Status UnknownInRequest(std::string_view what);
 absl::StatusOr<std::string> DecodeText(const Json& json);
 // Decodes a non-negative integer from a JSON number or string. Fails with OutOfRange if the string is invalid.
 absl::StatusOr<uint64_t> DecodeNumber(const Json& json);
+// Refuses a list whose items would take more than 32 MiB. An empty object in JSON may become a large struct.
+absl::Status CheckSizeOfList(size_t items, size_t bytes_of_item);
 
 // Sets the fields that are present in `json`. A single value and a one-element list are interchangeable.
 template <typename T>
@@ -87,6 +89,8 @@ absl::Status Decode(const Json& json, const ResolveFile& resolve, T& value) {
     }
   } else if constexpr (IsList<T>) {
     if (!json.is_array()) return Decode(json, resolve, value.emplace_back());
+    RETURN_IF_ERROR(CheckSizeOfList(json.size(), sizeof(typename T::value_type)));
+    value.reserve(json.size());
     for (const Json& item : json) RETURN_IF_ERROR(Decode(item, resolve, value.emplace_back()));
   } else if constexpr (std::is_same_v<T, bool>) {
     if (!json.is_boolean() && !json.is_null()) return UnknownInRequest("a flag that is not true or false");
