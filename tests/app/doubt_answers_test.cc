@@ -1,5 +1,6 @@
 // A doubt holds its rows, and one answer settles it (docs/reference/tables.md#doubts).
 
+#include "app/publishing/whole_vault.h"
 #include "tests/app/nightly_jobs.h"
 
 namespace symbolon::app::walk {
@@ -75,6 +76,15 @@ TEST_F(DoubtAnswers, APersonCalledNullIsRegisteredAndNextYearsNullIsStillHeld) {
   Do(Night(rows));
   EXPECT_EQ(Value(rows[0], "family_name"), "NULL");
   EXPECT_EQ(Value(rows[1], "family_name"), rows[1].values.at("given_name"));
+}
+
+TEST_F(DoubtAnswers, AnOpenDoubtOutlastsANewKeyOfTheVault) {
+  const Papers rows = {Child("NULL")};
+  Do(Night(rows));
+  Do(RekeyVault{true});
+  Answer("none");
+  Do(Night(rows));
+  EXPECT_EQ(Statuses(rows), "v");
 }
 
 TEST_F(DoubtAnswers, AFatherWhomTheInformantRefusedToNameIsHeld) {

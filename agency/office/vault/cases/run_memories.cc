@@ -74,7 +74,7 @@ Case CaseOfDoubt(VaultWithSearch& vault, const identity::RecordType& type, const
   Writer rows;
   for (const OpenDoubt::Row& row : doubt.rows) rows.U64(row.number).U64(row.of_real).U64(row.of_text);
   return {.reason = kCaseDoubt,
-          .evidence = fmt::format("{} {:016x}", type.name, vault.key().NumberHash(rows.bytes())),
+          .evidence = fmt::format("{} {:016x}", type.name, vault.key().first().NumberHash(rows.bytes())),
           .origin = doubt.table.name,
           .source = source};
 }
@@ -174,7 +174,7 @@ absl::StatusOr<uint64_t> RunMemories::UpdateCase(Case question, const Bytes& bef
   if (open != 0 && now == before) return open;
   if (open != 0) RETURN_IF_ERROR(Supersede(open));
   if (now.empty()) return 0;
-  question.evidence = fmt::format("{} {:016x}", type_.name, vault_.key().NumberHash(now));
+  question.evidence = fmt::format("{} {:016x}", type_.name, vault_.key().first().NumberHash(now));
   RETURN_IF_ERROR(cases.Withdraw(question));  // An earlier release may have dismissed it.
   RETURN_IF_ERROR(cases.Open(question));
   return cases.QuestionOfSource(question, type_, office_);
