@@ -124,13 +124,12 @@ absl::Status RowSources::AddTableChanges(RecordId id, HeldRecord& held) {
   Publications publications(vault_);
   ASSIGN_OR_RETURN(const RecordHistory history, publications.HistoryOf(id));
   held.tables = {.is_undone = EndingBy(history) == Ending::kUndone};
-  bool was_undone = false;
   for (const RecordEvent& event : history) {
     if (event.kind == RecordEvent::kAdded) {
       ASSIGN_OR_RETURN(held.tables.added_by, publications.SourceOf(event.publication));
     }
-    const bool returns_after_undo = was_undone && event.kind == RecordEvent::kReturned;
-    was_undone |= event.is_undone;
+    const bool returns_after_undo = event.kind == RecordEvent::kReturned &&
+                                    EndingBy(RecordHistory(history.data(), &event)) == Ending::kUndone;
     if (event.is_undone || event.source_name.empty()) continue;
     const SourceId by = IdOfSource(event.source_name);
     for (const auto& [slot, value] : event.values) {
