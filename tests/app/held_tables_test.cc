@@ -378,6 +378,20 @@ TEST_F(HeldTables, UndoingTheTableThatLiftedProvisionalSuspensionsSuspendsAgain)
   EXPECT_EQ(Statuses(lost), "ssssssss");
 }
 
+TEST_F(HeldTables, UndoingATableThatRepeatedOneHeldRowLeavesItsSuspension) {
+  const Papers lost = Part(0, 8);
+  EXPECT_TRUE(Do(Night(lost, "ssssssrs")).held);
+  Do(Undoing(Do(Night(Part(5, 7), "sr"))));
+  EXPECT_EQ(Statuses(lost), "ssssssss");
+}
+
+TEST_F(HeldTables, UndoingTheConfirmedTableItselfLiftsItsSuspensions) {
+  const PublishTable table = Night(register_, "ssssssss");
+  Do(DecideCase{Do(table).past_limit_case, "apply"});
+  Do(Undoing(Do(table)));
+  EXPECT_EQ(Statuses(register_), "vvvvvvvv");
+}
+
 TEST_F(HeldTables, AnUndoEndsTheHeldCorrectionsThatItHasMade) {
   const Papers wrong = Changed(register_, 4);
   const uint64_t publication = Do(Night(wrong)).publication.value();

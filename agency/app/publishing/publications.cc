@@ -24,7 +24,7 @@ absl::StatusOr<ListPublications::Reply> ListPublications::Run(Context& context) 
         {one.number, TimeText(one.time_ms), one.by, one.name, std::string(one.type->name),
          kStates.at(one.state), counts[Event::kAdded] + counts[Event::kReturned], counts[Event::kCorrected],
          counts[Event::kRevoked], counts[Event::kSuspended] + counts[Event::kStillSuspended],
-         counts[Event::kReinstated]});
+         counts[Event::kReinstated] + counts[Event::kProvisionalLifted]});
   }
   return reply;
 }

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "office/model/ids.h"
+#include "office/model/publication.h"
 
 namespace symbolon::office {
 
@@ -118,6 +119,8 @@ struct Suspension {
 struct CauseChange {
   RecordId id{};  // This is the record's newest version.
   Causes causes{};
+  // If a table ends a provisional suspension by this change, its undo finds this event and suspends the record again.
+  std::optional<RecordEvent::Kind> event{};
 };
 
 }  // namespace symbolon::office

@@ -33,7 +33,8 @@ struct ChangedValue {
 
 struct RecordEvent {
   // Vaults store these numbers. The first three kinds create a new version of the record. kReturned means that a
-  // revoked record was published again. kProvisionalLifted means that a valid row has lifted a provisional suspension.
+  // revoked record was published again. The last two end a provisional suspension: a valid row has lifted it, or
+  // the suspension or revocation of another table than the held one has taken its place.
   enum Kind : uint8_t {
     kAdded,
     kReturned,
@@ -42,7 +43,8 @@ struct RecordEvent {
     kStillSuspended,
     kReinstated,
     kRevoked,
-    kProvisionalLifted
+    kProvisionalLifted,
+    kProvisionalReplaced
   };
   RecordId version{};
   Kind kind = kAdded;
@@ -55,6 +57,8 @@ struct RecordEvent {
   // The name of the system that the table comes from, such as "Police". It is not set for kAdded.
   std::string source_name{};
   OfficeId office{};  // for which the table was published; it is not set for kAdded either
+
+  bool EndsProvisional() const { return kind >= kProvisionalLifted; }
 };
 // The events of all versions of one record, the oldest first.
 using RecordHistory = std::vector<RecordEvent>;

@@ -54,6 +54,10 @@ absl::Status AddLifting(Vault& vault, const PlannedStatus& change, RecordId newe
   }
   if (change.is_replaced) decisions.to_suspend.push_back({newest, {Cause::OfReplacement()}});
   AdmitLifting(stored, lifted, decisions);
+  if (std::ranges::none_of(lifted, &Cause::is_provisional)) return absl::OkStatus();
+  std::optional<RecordEvent::Kind>& event = decisions.to_reinstate.back().event;
+  if (change.is_provisional) event = RecordEvent::kProvisionalLifted;
+  if (change.is_of_other_table) event = RecordEvent::kProvisionalReplaced;
   return absl::OkStatus();
 }
 

@@ -79,6 +79,24 @@ ChangeKeys KeysOfChanges(const TablePlan& plan, bool are_held) {
   return keys;
 }
 
+// A run repeats a held table if it makes all changes of that table, and a person has confirmed them.
+void MarkEndingsOfOtherTables(const RunMemory& memory, TablePlan& plan) {
+  if (memory.held.empty()) return;
+  const ChangeKeys applied = KeysOfChanges(plan, false);
+  std::set<uint32_t> other_tables;
+  for (const RowChange& row : memory.held) {
+    if (row.kind < RowChange::kMisfit &&
+        (row.state == RowChange::kWaiting ||
+         (row.state == RowChange::kConfirmed && !applied.contains(row.Key()))))
+      other_tables.insert(row.table);
+  }
+  for (PlannedStatus& one : plan.statuses.changes) {
+    if (one.meanwhile != RowChange::kProvisionally) continue;
+    const RowChange* const held = memory.FindHeld(ChangeOfStatus(one));
+    one.is_of_other_table = held == nullptr || other_tables.contains(held->table);
+  }
+}
+
 // A change of status has no point once its record is revoked.
 absl::StatusOr<bool> HasLostItsPoint(Vault& vault, const RowChange& row) {
   if (row.kind == RowChange::kProvisional) return true;
@@ -193,6 +211,7 @@ void WithholdStatuses(const TableInput& table, TablePlan& plan) {
   if (!plan.limit.is_held || MaySuspendProvisionally(table, plan, ending.size(), provisional.size()))
     std::ranges::move(provisional, std::back_inserter(made));
   plan.statuses.changes = std::move(made);
+  MarkEndingsOfOtherTables(table.memory, plan);
   if (std::ranges::count(plan.statuses.changes, Act::kReinstate, &PlannedStatus::act) == 0)
     plan.statuses.remaining.clear();
   plan.statuses.Report(plan.summary);

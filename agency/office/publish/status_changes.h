@@ -39,6 +39,8 @@ struct PlannedStatus {
   bool is_provisional = false;  // It only adds or lifts a provisional suspension.
   // A revocation or suspension takes the place of the source's provisional one.
   RowChange::Meanwhile meanwhile = RowChange::kNotSuspended;
+  bool is_of_other_table =
+      false;  // That one stands for a held table which this run does not repeat, so an undo brings it back.
   bool is_replaced = false;  // A renewal has replaced this document, so it stays suspended for that.
   // Only the first kMaxShown changes of a status have their row. `whose` describes it to an approver.
   std::shared_ptr<const NumberedRecord> row{};

@@ -1,6 +1,7 @@
 #include "office/rules/undo.h"
 
 #include <algorithm>
+#include <functional>
 
 #include "identity/derive.h"
 #include "identity/validate.h"
@@ -15,7 +16,7 @@ std::optional<bool> TableCauseBy(const RecordHistory& history, const std::string
     if (event.source_name != source) continue;
     if (event.kind == RecordEvent::kStillSuspended && !event.is_undone) cause = true;
     // The question about the held row has closed, so the suspension returns as an ordinary one.
-    if (event.kind == RecordEvent::kProvisionalLifted && event.is_undone) {
+    if (event.EndsProvisional() && event.is_undone) {
       cause = true;
       last = false;
     }
@@ -218,7 +219,7 @@ UndoDecision DecideUndo(uint64_t publication, const StoredVersion& stored, Recor
   }
   if (decision.lacks_values) return decision;
   if (cause != cause_with) decision.table_cause = cause;
-  std::erase_if(history, [](const RecordEvent& one) { return one.kind == RecordEvent::kProvisionalLifted; });
+  std::erase_if(history, std::mem_fn(&RecordEvent::EndsProvisional));
   // A table that calls a revoked record suspended has had no effect so far.
   for (auto event = history.rbegin(); returns && event->kind == RecordEvent::kStillSuspended; ++event) {
     if (event->source_name == source)

@@ -172,7 +172,7 @@ absl::StatusOr<std::map<RecordEvent::Kind, uint64_t>> Publications::CountsOf(uin
   }
   ASSIGN_OR_RETURN(const std::vector<RecordId> hidden, RestrictedVersionsOf(number, Access::kHidden));
   for (const RecordId id : hidden) {
-    ASSIGN_OR_RETURN(const RecordHistory history, HistoryOf(id));
+    ASSIGN_OR_RETURN(const RecordHistory history, HistoryForUndo(id));
     for (const RecordEvent& event : history) {
       if (event.publication == number && event.version == id) --counts[event.kind];
     }
@@ -194,7 +194,7 @@ absl::StatusOr<bool> Publications::WasPartial(uint64_t source) {
 
 absl::StatusOr<RecordHistory> Publications::HistoryOf(RecordId id) {
   ASSIGN_OR_RETURN(RecordHistory history, HistoryForUndo(id));
-  std::erase_if(history, [](const RecordEvent& one) { return one.kind == RecordEvent::kProvisionalLifted; });
+  std::erase_if(history, std::mem_fn(&RecordEvent::EndsProvisional));
   return history;
 }
 

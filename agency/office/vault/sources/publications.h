@@ -41,7 +41,7 @@ class Publications {
   absl::StatusOr<bool> WasPartial(uint64_t source);
   // Lists the acting office's publications of the table with the hash `source` since that time, the oldest first.
   absl::StatusOr<std::vector<Publication>> OfTable(uint64_t source, uint64_t since_ms);
-  // Only an undo needs the events of the kind kProvisionalLifted, so HistoryOf() leaves them out.
+  // Only an undo needs the events that end a provisional suspension, so HistoryOf() leaves them out.
   absl::StatusOr<RecordHistory> HistoryOf(RecordId id);
   absl::StatusOr<RecordHistory> HistoryForUndo(RecordId id);
   // These tell why a record was revoked, and why a register number without a record is blocked from publication.

@@ -35,17 +35,6 @@ constexpr char kSuccessorsWithCauses[] =
     "replaces - first "
     "FROM batches WHERE first <= replaces ORDER BY first DESC LIMIT 1)) = 1";
 
-// Tells whether lifting these causes ends a provisional suspension, and no suspension or revocation has taken its place.
-absl::StatusOr<bool> EndsProvisionalSuspension(VersionReader& records, const CauseChange& lifting,
-                                               const Causes& present) {
-  const auto ends = [&](const Cause& cause) {
-    return cause.is_provisional && present.contains(cause) && !present.contains(Cause::OfTable(cause.source));
-  };
-  if (std::ranges::none_of(lifting.causes, ends)) return false;
-  ASSIGN_OR_RETURN(const Version version, records.Get(lifting.id));
-  return version.standing == Standing::kValid;
-}
-
 // Older releases treat a single cause rightly if the log alone tells it.
 bool IsToldByLog(const Causes& causes, const Why& why, Act act) {
   if (causes.size() != 1) return causes.empty();
@@ -174,10 +163,7 @@ absl::StatusOr<Causes> RecordWriter::UpdateCauses(Act act, const CauseChange& ch
   if (std::ranges::any_of(change.causes, is_change_of_table))
     RETURN_IF_ERROR(Publications(vault_).Note(
         act == Act::kSuspend ? RecordEvent::kSuspended : RecordEvent::kReinstated, {change.id}));
-  ASSIGN_OR_RETURN(const bool ends_provisional,
-                   act == Act::kReinstate ? EndsProvisionalSuspension(records_, change, causes) : false);
-  if (ends_provisional)
-    RETURN_IF_ERROR(Publications(vault_).Note(RecordEvent::kProvisionalLifted, {change.id}));
+  if (change.event) RETURN_IF_ERROR(Publications(vault_).Note(*change.event, {change.id}));
   for (const Cause& cause : change.causes) {
     if (act != Act::kSuspend || !AddsTo(cause, causes)) continue;
     causes.erase(cause);

@@ -432,9 +432,11 @@ void Judge::SeeAfterUndoing(const Job& job, const Memory& before, const View& no
     Demand(now.records[record].values == before.view.records[record].values,
            "an undoing does not restore a value; " + now.records[record].title);
     Decisions& decided = decisions_[record] = before.decisions[record];
-    // A provisional suspension that a valid row has lifted returns as an ordinary one. A row's own act has replaced it.
+    // A provisional suspension returns as an ordinary one, unless the run may have been its confirmed table.
+    const bool may_end = row.status != Status::kValid && before.limits.MayAwaitTable(job.source, record);
     if (!now.records[record].IsProvisionalBy(job.source) &&
-        decided.suspensions.erase(job.source + kProvisional) > 0 && row.status == Status::kValid)
+        decided.suspensions.erase(job.source + kProvisional) > 0 &&
+        (!may_end || now.records[record].IsSuspendedBy(job.source)))
       decided.suspensions.emplace(job.source, "");
     // The source has still sent that row, and has stated those of its values that the record had anyway.
     for (const auto& [name, value] : FilledIn(row.values)) {

@@ -58,13 +58,14 @@ class Judge {
   struct Memory {
     View view;
     std::vector<Decisions> decisions;
+    LimitJudge limits;
   };
 
   Judge(View start, Reached& reached)
       : view_(std::move(start)), decisions_(view_.records.size()), limits_(reached), reached_(reached) {}
 
   LimitJudge& limits() { return limits_; }
-  Memory Remember() const { return {view_, decisions_}; }
+  Memory Remember() const { return {view_, decisions_, limits_}; }
   const View& view() const { return view_; }
   const Decisions& About(int record) const { return decisions_[record]; }
   // Whether a job's row has opened this case.

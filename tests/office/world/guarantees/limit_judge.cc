@@ -417,6 +417,7 @@ bool LimitJudge::MayHaveKeptValue(const std::string& source, const std::string& 
 }
 
 bool LimitJudge::MayAwaitTable(const std::string& source, int record) const {
+  if (!accounts_.contains(source)) return false;
   const Account& account = accounts_.at(source);
   return account.awaiting.contains(record) || HasEnding(account.confirmed, record) ||
          HasEnding(account.released, record);
