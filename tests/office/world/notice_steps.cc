@@ -279,8 +279,9 @@ Case OpenCase(World& world, Entry* record) {
   DemandOffer(world, one);
   // Whatever the clerk does next settles all records that are there now.
   for (const int id : world.given) {
-    if (world.judge.Possibly(world.entries[id], [](const Fate& fate) { return fate.life != Life::kAbsent; }))
-      world.compared.insert({death->id, id});
+    // An undone record is a revoked one in the vault.
+    const auto is_there = [](const Fate& fate) { return fate.life != Life::kAbsent || fate.begins_anew; };
+    if (world.judge.Possibly(world.entries[id], is_there)) world.compared.insert({death->id, id});
   }
   return one;
 }

@@ -178,7 +178,8 @@ void ExpectedRow::NoteStatus(Effect effect, const std::string& refusal) const {
       const bool is_new = fate.causes.insert("table").second;
       fate.is_provisional = wish_.is_of_folder && (is_new || fate.is_provisional);
     }
-    if (wish_.is_of_folder && status_ == "valid" && !is_refused && fate.is_provisional) fate.LiftTable();
+    if (wish_.is_of_folder && status_ == "valid" && !is_refused && fate.is_provisional)
+      fate.causes.erase("table");
     // A source can withdraw its suspension also while the record is revoked.
     if (fate.life == Life::kRevoked && wish_.has_statuses && status_ == "valid" && !is_refused)
       fate.LiftTable();

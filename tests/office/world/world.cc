@@ -182,6 +182,7 @@ Outcome World::Perform(const Scene& scene, const app::Policy& policy, const Call
   Site& site = sites[scene.site];
   last_operation = policy.name;
   for (const Entry* const entry : scene.entries) to_judge_.insert(entry->id);
+  if (last_operation == "records reinstate" || last_operation == "records decide") site.provisional.clear();
   if (before_call) before_call(scene, policy, call);
   const app::Principal caller = [&] {
     if (scene.by_connector)

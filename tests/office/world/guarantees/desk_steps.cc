@@ -125,7 +125,9 @@ void AnswerCase(Town& town) {
   const bool is_done = town.stage.Try(office, answer, ground).ok();
   if (is_done && accepts) return town.judge->SeeAfterAccepting(one.id, town.Look());
   const View now = town.Look();
-  town.has_dismissed_doubt |= is_done && one.reason == "doubt";
+  if (is_done && one.doubt) {
+    for (const auto& example : one.doubt->examples.value()) town.dismissed_numbers.insert(example.value);
+  }
   if (is_done) town.judge->NoteDismissal(one.id, ground, now);
   const int record = town.judge->view().cases.at(one.id).record;
   town.judge->SeeAfterClerk(now);

@@ -213,8 +213,9 @@ void RunTable(Town& town, Source& source, const std::string& office, const app::
         refusal.reason == "shared_number" && !report.doubts.empty() && RepeatsPersonalNumber(job, row->first);
     row->second.is_refused |= job.is_spoilt || report.held || is_in_doubt;
   }
-  if (town.has_dismissed_doubt && report.left_out > 0) {
-    for (auto& [record, row] : job.rows) row.is_refused |= RepeatsPersonalNumber(job, record);
+  for (auto& [record, row] : job.rows) {
+    row.is_refused |= report.left_out > 0 && RepeatsPersonalNumber(job, record) &&
+                      town.dismissed_numbers.contains(row.values.at("personal_number"));
   }
   job.is_held = report.held;
   job.is_applied = !job.is_held && (report.ok || report.applied);

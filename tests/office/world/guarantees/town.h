@@ -73,8 +73,9 @@ class Town {
   std::map<int, Event> events;                // by entry
   std::map<std::string, std::string> titles;  // of the sources, by the names of their unnamed mappings
   std::optional<Judge> judge;
-  bool has_dismissed_doubt = false;  // That answer leaves the doubt's rows out of later tables.
-  std::string north = "N";           // This office keeps all records but those of S.
+  std::set<std::string>
+      dismissed_numbers;    // A clerk has left out the rows that repeat these personal numbers.
+  std::string north = "N";  // This office keeps all records but those of S.
   // Each history leaves some hazards out, so that the others get their turn.
   bool has_statuses = true, has_differing_lists = true, has_seals = true;
   bool has_neighbours = true;  // Registers send whole exports.
