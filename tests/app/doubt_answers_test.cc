@@ -1,6 +1,6 @@
 // A doubt holds its rows, and one answer settles it (docs/reference/tables.md#doubts).
 
-#include "app/publishing/whole_vault.h"
+#include "app/admin/backups.h"
 #include "tests/app/nightly_jobs.h"
 
 namespace symbolon::app::walk {
