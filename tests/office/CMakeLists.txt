@@ -26,6 +26,8 @@ set(world_on_postgres ${CMAKE_SOURCE_DIR}/scripts/postgres run $<TARGET_FILE:sym
 symbolon_test(office.simulation_of_world symbolon-world-sim 0 60)
 # In this history, the network moves twice after an eVisa was issued.
 symbolon_test(office.simulation_of_two_moves symbolon-world-sim 350126)
+# In this one, a released death gets the attestation number that another had before a move.
+symbolon_test(office.simulation_of_reused_number symbolon-world-sim 370831)
 symbolon_test(office.simulation_of_fixed_histories symbolon-world-sim --fixed)
 symbolon_test(office.simulation_of_guarantees symbolon-world-sim --guarantees 0 20)
 symbolon_test(office.simulation_of_guarantees_without_limit symbolon-world-sim --guarantees --no-limit 0 3)

@@ -119,8 +119,10 @@ absl::StatusOr<Dispatch> Outbox::DispatchFor(const Partner& partner, RecordId id
   const absl::StatusOr<HeldRecord> held = vault_.records().Record(id);
   if (!absl::IsNotFound(held.status())) RETURN_IF_ERROR(held.status());  // an erased one can be withdrawn
   ASSIGN_OR_RETURN(const AttestationNumber attestation, RequireAttestation(first));
-  const uint64_t thread =
-      vault_.key().first().NumberHash(fmt::format("notice of {} for {}", attestation, partner.name()));
+  std::string subject = fmt::format("notice of {} for {}", attestation, partner.name());
+  // A successor network counts its attestations from zero, and the partner keeps the threads of the former one.
+  if (const auto moves = vault_.network().moves(); moves > 0) subject += fmt::format(" after move {}", moves);
+  const uint64_t thread = vault_.key().first().NumberHash(subject);
   return Dispatch{0, id, held.ok() ? held->office.value_or(kWholeAgency) : kWholeAgency, partner.name(),
                   thread};
 }
