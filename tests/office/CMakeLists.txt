@@ -28,6 +28,8 @@ symbolon_test(office.simulation_of_world symbolon-world-sim 0 60)
 symbolon_test(office.simulation_of_two_moves symbolon-world-sim 350126)
 # In this one, a released death gets the attestation number that another had before a move.
 symbolon_test(office.simulation_of_reused_number symbolon-world-sim 370831)
+# Here an undo brings back a provisional suspension of a record whose earlier one a clerk had lifted.
+symbolon_test(office.simulation_of_second_suspension symbolon-world-sim --guarantees 420685)
 symbolon_test(office.simulation_of_fixed_histories symbolon-world-sim --fixed)
 symbolon_test(office.simulation_of_guarantees symbolon-world-sim --guarantees 0 20)
 symbolon_test(office.simulation_of_guarantees_without_limit symbolon-world-sim --guarantees --no-limit 0 3)

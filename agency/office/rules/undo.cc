@@ -16,8 +16,8 @@ std::optional<bool> TableCauseBy(const RecordHistory& history, const std::string
     if (event.source_name != source) continue;
     if (event.kind == RecordEvent::kStillSuspended && !event.is_undone) cause = true;
     // The question about the held row has closed, so the suspension returns as an ordinary one.
-    if (event.EndsProvisional() && event.is_undone) {
-      cause = true;
+    if (event.EndsProvisional()) {
+      cause = event.is_undone;
       last = false;
     }
     if (event.kind != RecordEvent::kSuspended && event.kind != RecordEvent::kReinstated) continue;
