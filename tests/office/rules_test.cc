@@ -299,8 +299,9 @@ TEST(DeathRules, ADoubtfulMatchStopsAllUnlessAClerkVouchesForIt) {
 
   const Decided decided = DecideDeath(7, records, true).value();
   const Causes death = {Cause{Cause::kDeath, 7}};
-  EXPECT_THAT(decided.plan.statuses.to_suspend, testing::ElementsAre(testing::FieldsAre(RecordId(1), death),
-                                                                     testing::FieldsAre(RecordId(2), death)));
+  EXPECT_THAT(decided.plan.statuses.to_suspend,
+              testing::ElementsAre(testing::FieldsAre(RecordId(1), death, std::nullopt),
+                                   testing::FieldsAre(RecordId(2), death, std::nullopt)));
   EXPECT_EQ(decided.intent.CountsText(), "suspend 2");
 
   records[1].stored.version.standing = Standing::kEnded;
