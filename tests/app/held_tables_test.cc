@@ -385,6 +385,13 @@ TEST_F(HeldTables, UndoingATableThatRepeatedOneHeldRowLeavesItsSuspension) {
   EXPECT_EQ(Statuses(lost), "ssssssss");
 }
 
+TEST_F(HeldTables, UndoingALaterTableLeavesTheSuspensionThatReplacedAProvisionalOne) {
+  EXPECT_TRUE(Do(Night(register_, "ssssssss")).held);
+  Do(Night(Part(0, 1), "s"));
+  Do(Undoing(Do(Night(Joined(Part(0, 1), Births(1)), "s"))));
+  EXPECT_EQ(Statuses(register_), "ssssssss");
+}
+
 TEST_F(HeldTables, UndoingTheConfirmedTableItselfLiftsItsSuspensions) {
   const PublishTable table = Night(register_, "ssssssss");
   Do(DecideCase{Do(table).past_limit_case, "apply"});

@@ -12,11 +12,12 @@ namespace {
 
 std::optional<bool> TableCauseBy(const RecordHistory& history, const std::string& source) {
   std::optional<bool> cause, last;
+  uint64_t suspended_by = 0;  // This publication has made the latest suspension.
   for (const RecordEvent& event : history) {
     if (event.source_name != source) continue;
     if (event.kind == RecordEvent::kStillSuspended && !event.is_undone) cause = true;
     // The question about the held row has closed, so the suspension returns as an ordinary one.
-    if (event.EndsProvisional()) {
+    if (event.EndsProvisional() && (event.is_undone || event.publication != suspended_by)) {
       cause = event.is_undone;
       last = false;
     }
@@ -26,6 +27,7 @@ std::optional<bool> TableCauseBy(const RecordHistory& history, const std::string
     if (last != !suspends) cause = !suspends;
     if (!event.is_undone) cause = suspends;
     last = suspends;
+    if (suspends) suspended_by = event.publication;
   }
   return cause;
 }

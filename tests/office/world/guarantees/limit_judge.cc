@@ -489,6 +489,7 @@ void LimitJudge::NoteUnknownRows(const std::string& source) {
 void LimitJudge::NoteUndoing(const Job& job) {
   Account& account = accounts_[job.source];
   std::erase_if(account.first_published, [&](const auto& one) { return one.second == account.runs; });
+  std::erase_if(account.standing, [&](const auto& one) { return one.second == account.runs; });
   // Whether undone changes still count is not promised.
   for (auto& [change, counts] : account.counts) counts.back().surely.clear();
 }
