@@ -370,25 +370,23 @@ TEST_F(HeldTables, TheSoundTableGoesThroughAfterAnUndoOfWrongNewRows) {
 }
 
 TEST_F(HeldTables, UndoingTheTableThatLiftedProvisionalSuspensionsSuspendsAgain) {
-  const Papers lost = Part(0, 8);
-  EXPECT_TRUE(Do(Night(lost, "ssssssss")).held);
-  const TableReport wrong = Do(Night(Joined(lost, Births(1))));
-  ASSERT_EQ(Statuses(lost), "vvvvvvvv");
+  EXPECT_TRUE(Do(PoliceList(register_, "ssssssss")).held);
+  const TableReport wrong = Do(PoliceList(register_, "vvvvvvvv"));
+  ASSERT_EQ(Statuses(register_), "vvvvvvvv");
   Do(Undoing(wrong));
-  EXPECT_EQ(Statuses(lost), "ssssssss");
+  EXPECT_EQ(Statuses(register_), "ssssssss");
 }
 
-TEST_F(HeldTables, UndoingATableThatRepeatedOneHeldRowLeavesItsSuspension) {
-  const Papers lost = Part(0, 8);
-  EXPECT_TRUE(Do(Night(lost, "ssssssrs")).held);
-  Do(Undoing(Do(Night(Part(5, 7), "sr"))));
-  EXPECT_EQ(Statuses(lost), "ssssssss");
+TEST_F(HeldTables, UndoingATableThatRepeatedHeldRowsLeavesTheirSuspensions) {
+  EXPECT_TRUE(Do(PoliceList(register_, "ssssssrs")).held);
+  Do(Undoing(Do(PoliceList(Part(5, 7), "sr"))));
+  EXPECT_EQ(Statuses(register_), "ssssssss");
 }
 
 TEST_F(HeldTables, UndoingALaterTableLeavesTheSuspensionThatReplacedAProvisionalOne) {
-  EXPECT_TRUE(Do(Night(register_, "ssssssss")).held);
-  Do(Night(Part(0, 1), "s"));
-  Do(Undoing(Do(Night(Joined(Part(0, 1), Births(1)), "s"))));
+  EXPECT_TRUE(Do(PoliceList(register_, "ssssssss")).held);
+  Do(PoliceList(Part(0, 1), "s"));
+  Do(Undoing(Do(PoliceList(Part(0, 2), "ss"))));
   EXPECT_EQ(Statuses(register_), "ssssssss");
 }
 
