@@ -30,6 +30,8 @@ symbolon_test(office.simulation_of_two_moves symbolon-world-sim 350126)
 symbolon_test(office.simulation_of_reused_number symbolon-world-sim 370831)
 # Here an undo brings back a provisional suspension of a record whose earlier one a clerk had lifted.
 symbolon_test(office.simulation_of_second_suspension symbolon-world-sim --guarantees 420685)
+# Here a clerk keeps a published value that was corrected by hand, and the source then changes its own once more.
+symbolon_test(office.simulation_of_kept_correction symbolon-world-sim --guarantees 440608)
 symbolon_test(office.simulation_of_fixed_histories symbolon-world-sim --fixed)
 symbolon_test(office.simulation_of_guarantees symbolon-world-sim --guarantees 0 20)
 symbolon_test(office.simulation_of_guarantees_without_limit symbolon-world-sim --guarantees --no-limit 0 3)

@@ -127,7 +127,14 @@ absl::StatusOr<Comparison> RowComparer::Compare(identity::Record& record, ByteVi
   ASSIGN_OR_RETURN(Comparison found, CompareWithVault(vault_, record, number, status));
   if (const std::optional<identity::Record> kept = WithKeptValues(kept_, number, record, found)) {
     record = *kept;
+    const ValueHashes stated = std::move(found.merge.row);
     ASSIGN_OR_RETURN(found, CompareWithVault(vault_, record, number, status));
+    // The source has not followed a correction by hand, although the kept value now stands in its row.
+    if (found.merge.notes) {
+      for (auto& [slot, hash] : found.merge.notes->last_rows[LineageOf(vault_.log().author().source.name)]) {
+        if (stated.contains(slot)) hash = stated.at(slot);
+      }
+    }
     if (!found.unmerged) found.unmerged = std::make_shared<const identity::Record>(*kept);
     return found;
   }
