@@ -13,6 +13,7 @@ TEST(Scan, LosesWhatTheScannerHasAdded) {
     EXPECT_EQ(ReadScan(typed), "SYMBOLON:A B+1") << typed;
   EXPECT_EQ(ReadScan("]o2P<UTO\r\n]o2L898\r\n"), "P<UTO\nL898");
   EXPECT_EQ(ReadScan("]q1HTTPS://A.EXAMPLE/b"), "https://a.example/B");
+  EXPECT_EQ(ReadScan(ReadScan(" \u00DC\x02seal")), ReadScan(" \u00DC\x02seal"));
   EXPECT_EQ(ReadScan(R"({"DATA":"aB"})"), R"({"data":"Ab"})");
 }
 

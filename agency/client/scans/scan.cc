@@ -104,7 +104,8 @@ std::string ReadScan(std::string_view typed) {
     text += line;
     rest.remove_prefix(std::min(end + 1, rest.size()));
   }
-  return text.empty() ? std::string(typed) : text;
+  // Stripping lines damages a binary seal, and a second reading would take the rest for a whole one.
+  return text.empty() || HasStartOfBinarySeal(text) ? std::string(typed) : text;
 }
 
 bool IsInOtherLayout(std::string_view text) {
